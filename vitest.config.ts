@@ -3,38 +3,13 @@ import { availableParallelism } from "node:os";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defaultExclude, defineConfig } from "vitest/config";
+import { listModules, listRedlatchModules, toAliases } from "./scripts/workspace.mjs";
+
+const fromRoot = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 // Tests run against the sources, so that a change needs no build first. The built packages are
 // checked by the packaging tasks and, in every runtime, by tests/runtimes.
-const fromRoot = (path: string) => fileURLToPath(new URL(path, import.meta.url));
-const source = (path: string) => fromRoot(`packages/${path}`);
-const sources = {
-  "@redlatch/connection": source("connection/src/index.ts"),
-  "@redlatch/core": source("core/src/index.ts"),
-  "@redlatch/drop-in": source("drop-in/src/index.ts"),
-  "@redlatch/ioredis": source("ioredis/src/index.ts"),
-  "@redlatch/redis-semaphore": source("redis-semaphore/src/index.ts"),
-  "@redlatch/opentelemetry": source("opentelemetry/src/index.ts"),
-  "@redlatch/reentrant": source("reentrant/src/index.ts"),
-  "@redlatch/redis": source("redis/src/index.ts"),
-  // The longer one first: an alias also stands for what begins like it.
-  "@redlatch/testing/conformance": source("testing/src/conformance.ts"),
-  "@redlatch/testing/simulator": source("testing/src/simulator/index.ts"),
-  "@redlatch/testing": source("testing/src/index.ts"),
-  "@redlatch/test-servers": source("test-servers/src/index.ts"),
-  "@redlatch/upstash": source("upstash/src/index.ts"),
-};
-const alias = {
-  ...sources,
-  // The documentation imports the package that contains everything.
-  "redlatch/ioredis": sources["@redlatch/ioredis"],
-  "redlatch/opentelemetry": sources["@redlatch/opentelemetry"],
-  "redlatch/reentrant": sources["@redlatch/reentrant"],
-  "redlatch/redis": sources["@redlatch/redis"],
-  "redlatch/testing": sources["@redlatch/testing"],
-  "redlatch/upstash": sources["@redlatch/upstash"],
-  redlatch: sources["@redlatch/core"],
-};
+const alias = toAliases([...listModules(), ...listRedlatchModules()]);
 
 /** The files that `npm test` runs, from each project's folder `test`. `npm run test:full` runs all others. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {

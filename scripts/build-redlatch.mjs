@@ -5,48 +5,31 @@ import { rollup } from "rollup";
 import { dts } from "rollup-plugin-dts";
 import { bundledLicences } from "./bundled-licences.mjs";
 import { inRepository, root } from "./repository.mjs";
+import { listModules, listRedlatchModules, toAliases } from "./workspace.mjs";
 
 // Builds the package `redlatch` from the sources of the packages that it consists of.
 
-/** The files in `dist`, without their endings, and their sources. */
-const LOCK_MODULES = {
-  index: "packages/core/src/index.ts",
-  ioredis: "packages/ioredis/src/index.ts",
-  redis: "packages/redis/src/index.ts",
-  upstash: "packages/upstash/src/index.ts",
-  opentelemetry: "packages/opentelemetry/src/index.ts",
-  reentrant: "packages/reentrant/src/index.ts",
-};
-const TESTING_MODULES = {
-  testing: "packages/testing/src/index.ts",
-  conformance: "packages/testing/src/conformance.ts",
-  simulator: "packages/testing/src/simulator/index.ts",
-};
-const MODULES = { ...LOCK_MODULES, ...TESTING_MODULES };
+const MODULES = listRedlatchModules();
+const isForTests = ({ name }) => name.startsWith("redlatch/testing");
+
+/** Returns the sources of modules, by the names of their files in `dist`. */
+const entryPoints = (modules) =>
+  Object.fromEntries(modules.map(({ file, source }) => [file, source]));
 
 /** The files that stand for our other packages, so that there is one copy of the core. */
-const OWN_PACKAGES = {
-  "@redlatch/core": "./index",
-  "@redlatch/ioredis": "./ioredis",
-  "@redlatch/redis": "./redis",
-  "@redlatch/upstash": "./upstash",
-  "@redlatch/testing": "./testing",
-};
+const OWN_FILES = Object.fromEntries(MODULES.map(({ original, file }) => [original, `./${file}`]));
+const SOURCES = toAliases(listModules());
 const isOwn = /^@redlatch\//;
 
-/** Lets the modules import each other's files, with this ending. */
+/** Lets the modules import each other's files, with this ending. Private packages have no file, and are bundled. */
 const ownPackages = (ending) => ({
   name: "own packages",
   setup({ onResolve }) {
-    // This private package is bundled into the adapters.
-    onResolve({ filter: /^@redlatch\/connection$/ }, () => ({
-      path: inRepository("packages/connection/src/index.ts"),
-    }));
-    onResolve({ filter: isOwn }, ({ path }) => ({
-      path: OWN_PACKAGES[path] + ending,
-      external: true,
-      sideEffects: false,
-    }));
+    onResolve({ filter: isOwn }, ({ path }) =>
+      path in OWN_FILES
+        ? { path: OWN_FILES[path] + ending, external: true, sideEffects: false }
+        : { path: SOURCES[path] },
+    );
   },
 });
 
@@ -71,12 +54,12 @@ async function buildCode() {
   };
   const esm = { ...library, format: "esm", plugins: [ownPackages(".js")] };
   const results = await Promise.all([
-    build({ ...esm, entryPoints: LOCK_MODULES }),
+    build({ ...esm, entryPoints: entryPoints(MODULES.filter((module) => !isForTests(module))) }),
     // These share code that the others do not need.
-    build({ ...esm, entryPoints: TESTING_MODULES, splitting: true }),
+    build({ ...esm, entryPoints: entryPoints(MODULES.filter(isForTests)), splitting: true }),
     build({
       ...library,
-      entryPoints: MODULES,
+      entryPoints: entryPoints(MODULES),
       format: "cjs",
       outExtension: { ".js": ".cjs" },
       plugins: [ownPackages(".cjs")],
@@ -100,9 +83,7 @@ async function buildCode() {
 
 async function buildTypes() {
   const bundle = await rollup({
-    input: Object.fromEntries(
-      Object.entries(MODULES).map(([name, source]) => [name, inRepository(source)]),
-    ),
+    input: entryPoints(MODULES),
     external: [isOwn, /^node:/],
     plugins: [dts({ tsconfig: inRepository("packages/core/tsconfig.json") })],
   });
@@ -113,7 +94,7 @@ async function buildTypes() {
     await bundle.write({
       dir: inRepository("dist"),
       entryFileNames: `[name]${types}`,
-      paths: (name) => OWN_PACKAGES[name] + code,
+      paths: (name) => OWN_FILES[name] + code,
     });
   }
   await bundle.close();
@@ -134,8 +115,8 @@ function renamePackages() {
  * it starts.
  */
 async function markTypes() {
-  for (const name of Object.keys(MODULES)) {
-    const path = inRepository("dist", name);
+  for (const { file } of MODULES) {
+    const path = inRepository("dist", file);
     const values = Object.keys(await import(pathToFileURL(`${path}.js`).href));
     const mark = (exported) => (values.includes(exported) ? exported : `type ${exported}`);
     for (const types of [`${path}.d.ts`, `${path}.d.cts`]) {

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
+import { listModules, toAliases } from "../../../scripts/workspace.mjs";
 import type { Subject } from "../subject.ts";
 import { openOnIoredis, redlatchOnIoredis } from "./redlatch.ts";
 
@@ -28,15 +29,12 @@ function build(commit: string): string {
   const outfile = join(folder, "redlatch.mjs");
   if (existsSync(outfile)) return outfile;
   mkdirSync(folder, { recursive: true });
-  execFileSync("tar", ["-x", "-C", folder], { input: git("archive", hash, "packages/*/src/*") });
-  const source = (name: string): string => join(folder, `packages/${name}/src/index.ts`);
+  const archive = git("archive", hash, "packages/*/src/*", "packages/*/package.json");
+  execFileSync("tar", ["-x", "-C", folder], { input: archive });
+  const contents = 'export * from "@redlatch/core"; export * from "@redlatch/ioredis";';
   buildSync({
-    stdin: { contents: 'export * from "core"; export * from "adapter";', resolveDir: folder },
-    alias: {
-      core: source("core"),
-      adapter: source("ioredis"),
-      "@redlatch/connection": source("connection"),
-    },
+    stdin: { contents, resolveDir: folder },
+    alias: toAliases(listModules(folder)),
     outfile,
     bundle: true,
     format: "esm",

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { afterAll } from "vitest";
+import { listModules, toAliases } from "../../../scripts/workspace.mjs";
 
 const inPackages = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -26,10 +27,5 @@ buildSync({
   banner: {
     js: 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url);',
   },
-  alias: Object.fromEntries(
-    ["connection", "core", "ioredis", "testing"].map((name) => [
-      `@redlatch/${name}`,
-      inPackages(`${name}/src/index.ts`),
-    ]),
-  ),
+  alias: toAliases(listModules()),
 });

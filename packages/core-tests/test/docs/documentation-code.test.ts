@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, it } from "vitest";
+import { listModules, listRedlatchModules, toAliases } from "../../../../scripts/workspace.mjs";
 import { codeBlocksIn, parseCodeBlocks } from "./code-blocks.ts";
 import { type Compilation, findFaults, listMembers } from "./type-check.ts";
 
@@ -20,31 +21,10 @@ const listFolders = (parent: string): string[] =>
 const packages = listFolders("packages");
 // The private packages are not documented for users.
 const published = packages.filter((path) => !readManifest(path).private);
-const packageSources = Object.fromEntries(
-  published.flatMap((path) => {
-    const { name, exports = {} } = readManifest(path);
-    // By the rule of the builds, `dist/entry.js` is made of `src/entry.ts` or `src/entry/index.ts`.
-    return Object.keys(exports)
-      .map((entry) => entry.slice("./".length))
-      .flatMap((entry) =>
-        [`${entry || "index"}.ts`, `${entry}/index.ts`].map((file) => [
-          join(name, entry),
-          join(root, path, "src", file),
-        ]),
-      )
-      .filter(([, source]) => existsSync(source!));
-  }),
-);
-/** The package `redlatch` consists of the others: `redlatch/ioredis` is `@redlatch/ioredis`. */
-const sources = {
-  ...packageSources,
-  ...Object.fromEntries(
-    Object.entries(packageSources).map(([name, source]) => [
-      name.replace("@redlatch/core", "redlatch").replace("@redlatch/", "redlatch/"),
-      source,
-    ]),
-  ),
-};
+const sources = toAliases([
+  ...listModules().filter(({ isPrivate }) => !isPrivate),
+  ...listRedlatchModules(),
+]);
 
 const documents = [
   ...readdirSync(root).filter((file) => file.endsWith(".md")),
@@ -76,7 +56,7 @@ const GUIDES: Readonly<Record<string, { readonly folder: string; readonly how: C
   },
 };
 
-function readManifest(path: string): { name: string; private?: boolean; exports?: object } {
+function readManifest(path: string): { name: string; private?: boolean } {
   return JSON.parse(readFileSync(join(root, path, "package.json"), "utf8"));
 }
 

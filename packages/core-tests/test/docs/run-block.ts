@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import ts from "typescript";
+import { listModules, listRedlatchModules, toAliases } from "../../../../scripts/workspace.mjs";
 import { codeBlocksIn } from "./code-blocks.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
@@ -38,7 +39,6 @@ export async function runBlock<Module>(
 /** Makes a program of such a block and this repository's sources, for a process of its own. */
 export async function buildProgram(document: string, name: string): Promise<URL> {
   const outfile = join(folder, "programs", name.replace(/\.ts$/, ".mjs"));
-  const sourcePath = (adapter: string) => join(root, "packages", adapter, "src/index.ts");
   await build({
     stdin: {
       contents: blockNamed(document, name),
@@ -51,12 +51,7 @@ export async function buildProgram(document: string, name: string): Promise<URL>
     format: "esm",
     platform: "node",
     target: "node20",
-    alias: {
-      "@redlatch/connection": sourcePath("connection"),
-      "@redlatch/core": sourcePath("core"),
-      "redlatch/ioredis": sourcePath("ioredis"),
-      redlatch: sourcePath("core"),
-    },
+    alias: toAliases([...listModules(), ...listRedlatchModules()]),
   });
   return pathToFileURL(outfile);
 }

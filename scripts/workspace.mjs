@@ -1,0 +1,58 @@
+import { existsSync, readdirSync } from "node:fs";
+import { basename, join } from "node:path";
+import { readJson, root } from "./repository.mjs";
+
+// Reads from the manifests which packages and modules there are, so that no build or test keeps a list of its own.
+// `checkout` is this repository, or a folder with the packages of another commit.
+
+/** Lists the folders of the packages in `packages`. */
+export function listPackages(checkout = root) {
+  return readdirSync(join(checkout, "packages"))
+    .map((name) => join(checkout, "packages", name))
+    .filter((folder) => existsSync(join(folder, "package.json")));
+}
+
+/** Lists the modules that these packages export, such as `@redlatch/core` and `@redlatch/testing/simulator`. */
+export function listModules(checkout = root) {
+  return listPackages(checkout).flatMap((folder) => {
+    const manifest = readJson(join(folder, "package.json"));
+    return Object.keys(manifest.exports ?? {}).flatMap((subpath) => {
+      const source = findSource(folder, subpath);
+      const name = manifest.name + subpath.slice(".".length);
+      return source ? [{ name, source, isPrivate: manifest.private === true }] : [];
+    });
+  });
+}
+
+/**
+ * Lists the modules of the package `redlatch`. Each is a module of another package: `redlatch` is `@redlatch/core`, and
+ * `redlatch/ioredis` is `@redlatch/ioredis`. `file` is the name of its files in `dist`, without their endings.
+ */
+export function listRedlatchModules() {
+  const modules = listModules();
+  const { exports } = readJson(join(root, "package.json"));
+  return Object.entries(exports)
+    .filter(([, conditions]) => conditions.import)
+    .map(([subpath, conditions]) => {
+      const name = `redlatch${subpath.slice(".".length)}`;
+      const original = subpath === "." ? "@redlatch/core" : `@${name}`;
+      const { source } = modules.find((module) => module.name === original) ?? {};
+      if (!source) throw new Error(`package.json exports ${name}, but no package has ${original}`);
+      return { name, original, source, file: basename(conditions.import.default, ".js") };
+    });
+}
+
+/**
+ * Returns the sources of modules by their names, as the option `alias` of a bundler. Longer names come first, because
+ * an alias also stands for the paths below it.
+ */
+export function toAliases(modules) {
+  const longestFirst = modules.toSorted((a, b) => b.name.length - a.name.length);
+  return Object.fromEntries(longestFirst.map(({ name, source }) => [name, source]));
+}
+
+/** `./entry` is built from `src/entry.ts` or `src/entry/index.ts`. Exports such as `./package.json` have no source. */
+function findSource(folder, subpath) {
+  const entry = join(folder, "src", subpath);
+  return [`${entry}.ts`, join(entry, "index.ts")].find((file) => existsSync(file));
+}
