@@ -3,33 +3,11 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll } from "vitest";
+import { listModules, toAliases } from "../../../../scripts/workspace.mjs";
 import { extractRelease, RELEASES, repository, type Version } from "./releases.ts";
 
 /** Inside this package, so that the programs find the Redis clients. */
 const cache = fileURLToPath(new URL("../../.cache/released-version", import.meta.url));
-
-/** The sources of the modules that users import, by their names after `@redlatch/`. */
-const PUBLIC_MODULES = {
-  core: "core/src/index.ts",
-  ioredis: "ioredis/src/index.ts",
-  redis: "redis/src/index.ts",
-  upstash: "upstash/src/index.ts",
-  opentelemetry: "opentelemetry/src/index.ts",
-  testing: "testing/src/index.ts",
-  "testing/conformance": "testing/src/conformance.ts",
-  "testing/simulator": "testing/src/simulator/index.ts",
-  redlock: "redlock/src/index.ts",
-  "redlock-4": "redlock-4/src/index.ts",
-  "redis-semaphore": "redis-semaphore/src/index.ts",
-};
-
-/** Returns the sources of the public modules that a checkout has, by their full names. */
-export const publicModules = (checkout: string): Record<string, string> =>
-  Object.fromEntries(
-    Object.entries(PUBLIC_MODULES)
-      .map(([name, source]) => [`@redlatch/${name}`, join(checkout, "packages", source)] as const)
-      .filter(([, source]) => existsSync(source)),
-  );
 
 /** Each method returns a path. Programs are built at their first use. */
 export interface Builds {
@@ -79,10 +57,6 @@ function bundle(source: string, checkout: string, outfile: string): void {
     platform: "node",
     target: "node20",
     logLevel: "error",
-    alias: {
-      ...publicModules(checkout),
-      "@redlatch/connection": join(checkout, "packages/connection/src/index.ts"),
-      "@redlatch/drop-in": join(checkout, "packages/drop-in/src/index.ts"),
-    },
+    alias: toAliases(listModules(checkout)),
   });
 }

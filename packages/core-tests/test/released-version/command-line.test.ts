@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { TTL_MS, useDeployment } from "./deployment.ts";
-import { bothOrders, LATER_RELEASES, RELEASES, type Version } from "./releases.ts";
+import { bothOrders, RELEASES, releasesSince, type Version } from "./releases.ts";
 
 const { builds, servers, start, urls } = useDeployment();
 
@@ -48,7 +48,7 @@ it.each(RELEASES)("every command and flag of %s still exists", async (release) =
   }
 });
 
-describe.each(bothOrders(LATER_RELEASES))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
   it("`run` excludes the other version, which sees the holder and gets a larger fencing token", async () => {
     const holder = launch(
       first,
@@ -105,7 +105,25 @@ describe.each(bothOrders(LATER_RELEASES))("first %s, then %s", (first, second) =
   });
 });
 
-it.each(LATER_RELEASES)("scripts get the same exit codes as from %s", async (release) => {
+it.each(bothOrders(releasesSince("b09746d")))(
+  "the locks and permits of %s appear in `list` of %s",
+  async (first, second) => {
+    const holder = start(first, { owner: "one" });
+    await holder.ask("acquire", "job");
+    await holder.ask("acquire", "api", "permit");
+    const { code, stdout } = await run(second, "list --json");
+    expect(code).toBe(0);
+    const held = { verdict: "held", waiters: 0, holders: [{ owner: "one" }] };
+    const { locks, ...rest } = JSON.parse(stdout);
+    expect(rest).toMatchObject({ keyPrefix: "lock:", truncated: false, failures: [] });
+    expect(locks.filter(({ verdict }: { verdict: string }) => verdict === "held")).toMatchObject([
+      { ...held, kind: "lock", resource: "job" },
+      { ...held, kind: "permit", resource: expect.stringMatching(/^\{api\}#[01]$/) },
+    ]);
+  },
+);
+
+it.each(releasesSince("224e1bb"))("scripts get the same exit codes as from %s", async (release) => {
   const file = relative(".", join(builds.checkout(release), "nodes.txt"));
   writeFileSync(file, urls().join("\n"));
   async function expectCode(code: number, line: string) {

@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import { restServer } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { useDeployment } from "./deployment.ts";
-import { LATER_RELEASES, RELEASES, type Version } from "./releases.ts";
+import { RELEASES, releasesSince, type Version } from "./releases.ts";
 
 // Results may gain properties, so they are compared with `toMatchObject`.
 
@@ -23,12 +23,30 @@ it.each(RELEASES)("a program with locks gets the same results as with %s", async
   expect(await run("current", "calls")).toMatchObject(released);
 });
 
-it.each(LATER_RELEASES)(
+it.each(releasesSince("224e1bb"))(
   "a program with semaphores and read-write locks gets the same results as with %s",
   async (release) => {
     const released = await run(release, "shared-lock-calls");
     expect(released["read beside a reader"]).toEqual({ ran: true, value: 1 });
     expect(await run("current", "shared-lock-calls")).toMatchObject(released);
+  },
+);
+
+it.each(releasesSince("b09746d"))(
+  "a program with `once` gets the same results as with %s",
+  async (release) => {
+    const released = await run(release, "once-calls");
+    expect(released["a later caller"]).toEqual({ ran: false, value: { token: "first" } });
+    expect(await run("current", "once-calls")).toMatchObject(released);
+  },
+);
+
+it.each(releasesSince("b09746d"))(
+  "a program with nested locks, waiters and a draining shutdown gets the same results as with %s",
+  async (release) => {
+    const released = await run(release, "waiting-calls");
+    expect(released["a nested call gets its caller's lease"]).toBe(true);
+    expect(await run("current", "waiting-calls")).toMatchObject(released);
   },
 );
 

@@ -8,6 +8,7 @@ export const repository: string = fileURLToPath(new URL("../../../..", import.me
 const COMMITS = {
   "56a3c34": "56a3c342af10d547aa7aeaa110dda8db5e4c5897",
   "224e1bb": "224e1bb2895c3d67579915a625293cb615f46958",
+  b09746d: "b09746d3cc990701ced7688a0ba6184679dc39dc",
 };
 
 export type Release = keyof typeof COMMITS;
@@ -15,8 +16,15 @@ export type Version = Release | "current";
 
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
 
-/** The first release has no semaphores, read-write locks, node lists or drop-ins, and only the command `demo`. */
-export const LATER_RELEASES: readonly Release[] = RELEASES.slice(1);
+/**
+ * Lists a release and all later ones, for tests of what it has introduced.
+ *
+ * - 56a3c34: locks, fencing tokens, the restart guard, elections, handles, and the command `demo`
+ * - 224e1bb: semaphores, read-write locks, node lists, the drop-ins, and most commands
+ * - b09746d: `once`, `reentrant`, the line of waiters, and the command `list`
+ */
+export const releasesSince = (first: Release): readonly Release[] =>
+  RELEASES.slice(RELEASES.indexOf(first));
 
 /** During a rolling deployment two versions run, and either may come first. */
 export const bothOrders = (releases: readonly Release[]): [Version, Version][] =>
@@ -29,7 +37,7 @@ const git = (...args: string[]): Buffer =>
   execFileSync("git", args, { cwd: repository, maxBuffer: 2 ** 28, stdio: "pipe" });
 
 /**
- * Writes the sources and documents of a release into a folder.
+ * Writes the sources, manifests and documents of a release into a folder.
  *
  * @throws Error if this checkout has no history.
  */
@@ -43,6 +51,12 @@ export function extractRelease(release: Release, folder: string): void {
     );
   }
   mkdirSync(folder, { recursive: true });
-  const input = git("archive", COMMITS[release], "packages/*/src/*", "*.md");
+  const input = git(
+    "archive",
+    COMMITS[release],
+    "packages/*/src/*",
+    "packages/*/package.json",
+    "*.md",
+  );
   execFileSync("tar", ["-x", "-C", folder], { input });
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NO_POLLING, TTL_MS, useDeployment } from "./deployment.ts";
 import type { ElectionKind } from "./programs/participant.ts";
-import { bothOrders, LATER_RELEASES, RELEASES } from "./releases.ts";
+import { bothOrders, RELEASES, releasesSince } from "./releases.ts";
 
 const { start, servers, urls, untilSubscribed } = useDeployment();
 
@@ -100,7 +100,7 @@ describe.each(bothOrders(RELEASES))("first %s, then %s", (first, second) => {
   });
 });
 
-describe.each(bothOrders(LATER_RELEASES))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
   it("a stored node list admits clients with the same nodes, and refuses others", async () => {
     const options = { onNodeListMismatch: "refuse", waitMs: 0 } as const;
     await start(first, options).ask("acquire", "invoice");

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { NO_POLLING, TTL_MS, useDeployment } from "./deployment.ts";
-import { bothOrders, LATER_RELEASES, RELEASES } from "./releases.ts";
+import { bothOrders, RELEASES, releasesSince } from "./releases.ts";
 
 const { servers, start, untilSubscribed } = useDeployment();
 
-describe.each(bothOrders(LATER_RELEASES))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
   const startBoth = (options?: object) =>
     [
       start(first, { owner: "one", ...options }),

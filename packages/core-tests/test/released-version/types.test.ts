@@ -2,20 +2,18 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, it } from "vitest";
+import { listModules, listRedlatchModules, toAliases } from "../../../../scripts/workspace.mjs";
 import { type CodeBlock, codeBlocksIn } from "../docs/code-blocks.ts";
 import { findFaults } from "../docs/type-check.ts";
-import { publicModules, useBuilds } from "./build.ts";
+import { useBuilds } from "./build.ts";
 import { RELEASES, repository } from "./releases.ts";
 
 const builds = useBuilds();
 
-/** Today's modules under both names: `@redlatch/ioredis` is also `redlatch/ioredis`. */
-const sources = Object.fromEntries(
-  Object.entries(publicModules(repository)).flatMap(([name, source]) => [
-    [name, source],
-    [name.slice("@".length).replace("/core", ""), source],
-  ]),
-);
+const publicModules = (checkout: string) =>
+  listModules(checkout).filter(({ isPrivate }) => !isPrivate);
+
+const sources = toAliases([...publicModules(repository), ...listRedlatchModules()]);
 
 const compile = (blocks: readonly CodeBlock[]) =>
   findFaults(blocks, fileURLToPath(new URL(".", import.meta.url)), sources);
@@ -65,7 +63,7 @@ it.each(RELEASES)(
       /^(docs\/.*|(packages\/[^/]+\/)?README)\.md$/.test(file),
     );
     const examples = codeBlocksIn(checkout, documents).filter(needsOnlyClients);
-    const imports = Object.entries(publicModules(checkout)).map(([name, source]) =>
+    const imports = publicModules(checkout).map(({ name, source }) =>
       importEverything(name, source),
     );
     expect(examples.length).toBeGreaterThan(20);

@@ -1,13 +1,16 @@
 // Locks, hands over and leads as the test tells it to, in a process of its own.
 import type {
+  CallOptions,
   Inspection,
   Leader,
   Lease,
   LeaseHandle,
+  OnceOptions,
+  OnceResult,
   ReadWriteInspection,
   SemaphoreInspection,
 } from "@redlatch/core";
-// A namespace, because the first release lacks some of these classes.
+// A namespace, because earlier releases lack some of these classes and functions.
 import * as redlatch from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { Redis } from "ioredis";
@@ -67,6 +70,9 @@ const elections = {
 };
 const candidacies = new Map<ElectionKind, { stop: AbortController; ended: Promise<void> }>();
 
+/** Lets the work of `startOnce` return, and resolves with the result of its call. */
+let finishOnce: (value: unknown) => Promise<OnceResult<unknown>>;
+
 const commands = {
   acquire: async (name: string, kind: LockKind = "lock"): Promise<Held> =>
     keep(name, await locks[kind](name).acquire()),
@@ -88,6 +94,27 @@ const commands = {
   forceReleasePermits: async (name: string): Promise<unknown> => semaphore(name).forceRelease(),
   forceReleaseReaders: async (name: string): Promise<unknown> => readWriteLock(name).forceRelease(),
   trustNodes: async (): Promise<number> => (await redlock.trustNodes()).length,
+
+  /** Calls `once` with work that returns `value`. */
+  once: async (key: string, options: OnceOptions, value?: unknown): Promise<OnceResult<unknown>> =>
+    redlatch.once(redlock, key, options, () => value),
+  /** Resolves when the work has begun. It runs until `finishOnce`. */
+  startOnce: (key: string, options: OnceOptions): Promise<void> =>
+    new Promise((onBegin, reject) => {
+      const work = () =>
+        new Promise((finish) => {
+          finishOnce = (value) => {
+            finish(value);
+            return call;
+          };
+          onBegin();
+        });
+      const call: Promise<OnceResult<unknown>> = redlatch.once(redlock, key, options, work);
+      call.catch(reject);
+    }),
+  finishOnce: async (value: unknown): Promise<OnceResult<unknown>> => finishOnce(value),
+  forget: async (key: string, options?: CallOptions): Promise<void> =>
+    redlatch.forget(redlock, key, options),
 
   /** Resolves with the term once this process leads. */
   lead: (kind: ElectionKind): Promise<number> =>
