@@ -17,7 +17,9 @@ try {
   // A picture has no buttons to play it, and ends after the counters.
   const hidden = ".stories, .controls, .narration a, .details { display: none !important }";
   const close = ".narration { min-height: 0; margin-bottom: 12px }";
-  await page.addStyleTag({ content: hidden + close });
+  // The default font of many Linux systems is so wide that the nodes' buttons need two rows.
+  const font = "body { font-family: Inter, system-ui }";
+  await page.addStyleTag({ content: hidden + close + font });
   const top = await page.locator(".narration").boundingBox();
   const bottom = await page.locator(".counters").boundingBox();
   if (!top || !bottom) throw new Error("the page shows no cluster");

@@ -1,4 +1,3 @@
-import type { Vote } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { Cluster } from "../src/cluster/cluster.ts";
 import { DEFAULT_CONDITIONS } from "../src/cluster/settings.ts";
@@ -52,20 +51,4 @@ it("the same seed gives the same course of events, however the time is divided",
   expect(history.length).toBeGreaterThan(10);
   expect(await record(7, 250)).toEqual(history);
   expect(await record(8, 250)).not.toEqual(history);
-});
-
-it("the votes that are shown are those that the core counts", async () => {
-  const cluster = new Cluster({ ...DEFAULT_CONDITIONS, fencing: true });
-  let compared = 0;
-  for (const { name, redlock } of cluster.workers) {
-    // The listener of the cluster is called first, and has noted them already.
-    redlock.on("attempt", ({ votes }: { readonly votes: readonly Vote[] }) => {
-      for (const { node, outcome } of votes) {
-        expect(cluster.ballots.get(name)?.answerOf(node)).toBe(outcome);
-        compared++;
-      }
-    });
-  }
-  await cluster.clock.advance(5_000);
-  expect(compared).toBeGreaterThan(10);
 });

@@ -1,4 +1,4 @@
-import { Redlock, type RedlockOptions } from "@redlatch/core";
+import { type Random, Redlock, type RedlockOptions } from "@redlatch/core";
 import { type VirtualClock, virtualClock } from "@redlatch/testing";
 import { Counter } from "../workers/counter.ts";
 import { runWithoutLock } from "../workers/run-without-lock.ts";
@@ -45,7 +45,7 @@ export class Cluster {
     this.counter = new Counter(RESOURCE, fencing);
     this.nodes = countFrom1(nodes).map((number) => new ClusterNode(`Node ${number}`, this.clock));
     const names = countFrom1(workers).map(nameWorker);
-    this.ballots = new Map(names.map((name) => [name, new Ballot()]));
+    this.ballots = new Map(names.map((name) => [name, new Ballot(this.nodes)]));
     this.workers = names.map((name, index) => this.#createWorker(name, index));
     void this.#run();
   }
@@ -148,11 +148,23 @@ export class Cluster {
     return {
       owner,
       clock,
-      random: this.#random,
+      random: this.#createRandom(this.#ballotOf(owner)),
       ttlMs,
       fencing,
       waitMs: Infinity,
       ...(restartGuard && { restartGuard: { maxTtlMs: ttlMs } }),
+    };
+  }
+
+  /** Tells a worker's ballot which tokens its Redlock creates. */
+  #createRandom(ballot: Ballot): Random {
+    return {
+      uniform: () => this.#random.uniform(),
+      token: () => {
+        const token = this.#random.token();
+        ballot.noteToken(token);
+        return token;
+      },
     };
   }
 

@@ -2,7 +2,7 @@ import type { Command, RedisNode } from "@redlatch/core";
 import type { VirtualClock } from "@redlatch/testing";
 import type { WorkerProcess } from "../workers/worker-process.ts";
 import type { Answer, Ballot } from "./ballot.ts";
-import { type ClusterNode, LOCK_KEY } from "./cluster-node.ts";
+import type { ClusterNode } from "./cluster-node.ts";
 import type { SeededRandom, Span } from "./seeded-random.ts";
 
 /** A message on its way. Times are those of the virtual clock. */
@@ -31,9 +31,6 @@ export interface ConnectionOptions {
   readonly ballot: Ballot;
 }
 
-/** Releases of earlier attempts can be repeated until their keys have expired. */
-const MOST_TOKENS = 100;
-
 /** The connection of one worker to one node. It keeps the order of messages, as TCP does. */
 export class Connection implements RedisNode {
   readonly name: string;
@@ -41,8 +38,6 @@ export class Connection implements RedisNode {
   readonly #options: ConnectionOptions;
   /** When the last message arrives, in each direction. */
   readonly #lastArrivalMs = { there: 0, back: 0 };
-  /** The tokens that were sent lately. */
-  readonly #seen = new Set<string>();
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
@@ -51,16 +46,12 @@ export class Connection implements RedisNode {
 
   async send(command: Command): Promise<unknown> {
     const { node, ballot } = this.#options;
-    const newToken = this.#findNewToken(command);
-    if (newToken) ballot.ask(node.name, newToken);
+    const token = ballot.noteCommand(node.name, command);
     await this.#travel("there");
     const reply = await node.redis.send(command).catch((error: Error) => error);
-    // The node does not know the script yet. The core sends the same command again, with the script's text.
-    const isUnknown = reply instanceof Error && reply.message.startsWith("NOSCRIPT");
-    if (newToken && isUnknown) this.#seen.delete(newToken);
-    const answer = newToken && !isUnknown ? readAnswer(reply) : undefined;
+    const answer = token ? findAnswer(node, token, reply) : undefined;
     await this.#travel("back", answer);
-    if (newToken && answer) ballot.note(node.name, newToken, answer);
+    if (token && answer) ballot.noteAnswer(node.name, token, answer);
     if (reply instanceof Error) throw reply;
     return reply;
   }
@@ -74,16 +65,6 @@ export class Connection implements RedisNode {
     });
     await this.#travel("back");
     return unsubscribe;
-  }
-
-  /** Each attempt has a new token. So the first command that contains a token asks for the lock. */
-  #findNewToken([, , keys, firstKey, ...rest]: Command): string | undefined {
-    const token = rest[Number(keys) - 1];
-    if (firstKey !== LOCK_KEY || !token || this.#seen.has(token)) return undefined;
-    const [oldest] = this.#seen;
-    if (this.#seen.size === MOST_TOKENS && oldest) this.#seen.delete(oldest);
-    this.#seen.add(token);
-    return token;
   }
 
   /** Resolves when a message has arrived. Rejects if it was lost, as soon as the connection is back. */
@@ -108,8 +89,12 @@ export class Connection implements RedisNode {
   }
 }
 
-/** A refusal names the holder and begins with `held`. */
-function readAnswer(reply: unknown): Answer {
-  if (reply instanceof Error) return "failed";
-  return typeof reply === "string" && reply.startsWith("held ") ? "denied" : "granted";
+/**
+ * Finds out how a node has just answered the question for the lock. Looks at what the node has stored, because the
+ * form of stored locks is stable, and the replies of the scripts are private to the core.
+ */
+function findAnswer(node: ClusterNode, token: string, reply: unknown): Answer | undefined {
+  if (!(reply instanceof Error)) return node.readLock()?.token === token ? "granted" : "denied";
+  // If the node does not know the script yet, the core asks again with the script's text.
+  return reply.message.startsWith("NOSCRIPT") ? undefined : "failed";
 }

@@ -1,15 +1,15 @@
-import type { Answer } from "../cluster/ballot.ts";
+import type { ShownVote } from "../cluster/ballot.ts";
 import { create, setData } from "./dom.ts";
 
 /** How an answer looks and what it means. */
-export const ANSWERS: Record<Answer | "asked" | "none", readonly [sign: string, meaning: string]> =
-  {
-    granted: ["✓", "yes"],
-    denied: ["✗", "no"],
-    failed: ["!", "no answer"],
-    asked: ["…", "asked"],
-    none: ["–", "not asked"],
-  };
+export const ANSWERS: Record<ShownVote | "none", readonly [sign: string, meaning: string]> = {
+  granted: ["✓", "yes"],
+  gone: ["○", "key gone"],
+  denied: ["✗", "no"],
+  failed: ["!", "no answer"],
+  asked: ["…", "asked"],
+  none: ["–", "not asked"],
+};
 
 /** Explains the signs on the workers' cards. */
 export function createVoteLegend(): HTMLElement {
