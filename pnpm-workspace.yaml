@@ -14,7 +14,7 @@ ignoredBuiltDependencies:
   - deno
   - sharp
   - workerd
-# `npm run demo` installs less than the rest needs: `pnpm install` after it need not ask before it starts anew.
+# `npm test` and `npm run demo` must not wait for an answer if pnpm has to start anew, as after `pnpm install --prod`.
 confirmModulesPurge: false
 # The root has only what builds the package `redlatch`, because npm installs it for users who install from git. The tools
 # in scripts/package.json are linked to the root, where all packages find them.

@@ -1,65 +1,31 @@
-import { existsSync, readdirSync, statSync, utimesSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { inRepository, readJson } from "./repository.mjs";
+import { inRepository } from "./repository.mjs";
+import { listPackages } from "./workspace.mjs";
 
-/** Returns whether a package's build is missing or older than its sources. */
-export function isStale(name) {
-  const directory = inRepository("packages", name);
-  const newest = lastChange(name);
-  return builtModules(name).some((path) => changedAt(join(directory, path)) < newest);
-}
-
-/** Returns whether the package `redlatch`, which consists of other packages, has to be built. */
+/** Returns whether the build of the package `redlatch` is missing, or older than something that it may be made of. */
 export function isRedlatchStale() {
-  const script = changedAt(inRepository("scripts/build-redlatch.mjs"));
-  const newest = Math.max(
-    script,
-    ...["core", "ioredis", "redis", "upstash", "opentelemetry", "reentrant", "testing", "cli"].map(
-      lastChange,
-    ),
-  );
   // The types are written last.
-  return changedAt(inRepository("dist/index.d.cts")) < newest;
+  const builtAt = changedAt(inRepository("dist/index.d.cts"));
+  return listInputs().some((path) => changedAt(path) > builtAt);
 }
 
-/** Returns when a package's sources were last changed. */
-function lastChange(name) {
-  const directory = inRepository("packages", name);
-  const sources = filesIn(join(directory, "src"));
-  return Math.max(...[join(directory, "package.json"), ...sources].map(changedAt));
+/** Folders count, too, because their time shows that a file was deleted or renamed. */
+function listInputs() {
+  const scripts = readdirSync(inRepository("scripts")).filter((file) => file.endsWith(".mjs"));
+  return [
+    inRepository("package.json"),
+    ...scripts.map((file) => inRepository("scripts", file)),
+    ...listPackages().flatMap((folder) => [
+      join(folder, "package.json"),
+      ...listTree(join(folder, "src")),
+    ]),
+  ];
 }
 
-/** Marks a package as built now, because a build from turbo's cache keeps its old dates. */
-export function markBuilt(name) {
-  const now = new Date();
-  for (const path of builtModules(name)) utimesSync(inRepository("packages", name, path), now, now);
-}
-
-/** Lists the sources of a package's published modules in esbuild's form, `name=source`. */
-export function sourceEntries(name) {
-  return builtModules(name).map((path) => {
-    const module = path.replace("./dist/", "").replace(/\.js$/, "");
-    // The source may be a folder. The name is given explicitly, or esbuild would create a folder, too.
-    const source = [`src/${module}.ts`, `src/${module}/index.ts`].find((file) =>
-      existsSync(inRepository("packages", name, file)),
-    );
-    if (!source) throw new Error(`${name}: no source of ${path}`);
-    return `${module}=${source}`;
-  });
-}
-
-/** Lists the files that a package's manifest names, such as `./dist/index.js`. */
-function builtModules(name) {
-  const { exports, bin } = readJson(inRepository("packages", name, "package.json"));
-  const promised = JSON.stringify([exports, bin]).match(/\.\/dist\/[^"]+(?<!\.d)\.js(?=")/g);
-  return [...new Set(promised)];
-}
-
-function filesIn(directory) {
-  const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
-  return entries
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath ?? entry.path, entry.name));
+function listTree(folder) {
+  if (!existsSync(folder)) return [];
+  return [folder, ...readdirSync(folder, { recursive: true }).map((path) => join(folder, path))];
 }
 
 function changedAt(path) {

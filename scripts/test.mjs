@@ -3,10 +3,13 @@ import { Failure, main, output, run } from "./command.mjs";
 import { ensurePrograms } from "./programs.mjs";
 import { inRepository, root } from "./repository.mjs";
 import { readReport, reportPath } from "./test-report.mjs";
-import { environmentWithTools, LIBRARY } from "./tools.mjs";
+import { environmentWithTools } from "./tools.mjs";
 
 // `npm test` (quick) and `npm run test:full`. Further arguments go to vitest.
 const [tier, ...vitestArguments] = process.argv.slice(2);
+
+/** Filters for `pnpm install`. They leave out the apps, benchmarks and other runtimes, which are most of the download. */
+const LIBRARY = ["--filter=redlatch", "--filter=@redlatch/scripts", "--filter=./packages/*"];
 
 const TIERS = {
   quick: {

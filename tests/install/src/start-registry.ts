@@ -4,9 +4,12 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 
-/** A package registry for the scope `@redlatch`, with packed files as they will be published. */
+/** A package registry with packed files as they will be published. */
 export interface Registry extends AsyncDisposable {
-  /** The line of an `.npmrc` that lets package managers use it. */
+  readonly url: string;
+  /** The paths that were requested. */
+  readonly requests: readonly string[];
+  /** The line of an `.npmrc` that lets package managers use it for the scope `@redlatch`. */
   readonly setting: string;
 }
 
@@ -17,8 +20,11 @@ export interface Registry extends AsyncDisposable {
  */
 export async function startRegistry(archives: ReadonlyMap<string, string>): Promise<Registry> {
   const answers = new Map<string, string | Buffer>();
+  const requests: string[] = [];
   const server = createServer((request, response) => {
-    const answer = answers.get(decodeURIComponent(request.url ?? ""));
+    const path = decodeURIComponent(request.url ?? "");
+    requests.push(path);
+    const answer = answers.get(path);
     response.writeHead(answer ? 200 : 404).end(answer);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
@@ -36,6 +42,8 @@ export async function startRegistry(archives: ReadonlyMap<string, string>): Prom
     answers.set(`/${name}.tgz`, content);
   }
   return {
+    url,
+    requests,
     setting: `@redlatch:registry=${url}`,
     [Symbol.asyncDispose]: async () => {
       server.closeAllConnections();
