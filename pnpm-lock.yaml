@@ -650,6 +650,9 @@ importers:
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../../packages/test-servers
+      '@yarnpkg/cli-dist':
+        specifier: 4.19.0
+        version: 4.19.0
       typescript:
         specifier: 5.9.3
         version: 5.9.3
@@ -3324,6 +3327,11 @@ packages:
 
   '@vueuse/shared@12.8.2':
     resolution: {integrity: sha512-dznP38YzxZoNloI0qpEfpkms8knDtaoQ6Y/sfS0L7Yki4zh40LFHEhur0odJC6xTHG5dxWVPiUWBXn+wCG2s5w==}
+
+  '@yarnpkg/cli-dist@4.19.0':
+    resolution: {integrity: sha512-jjv4NIPlz974CUxGIdQDuK7mRb1f26BFIdkCkuFcM/64LT9tTRVj7/UqEv9bcB8DKFvtUw680CVo71bEBsHjuA==}
+    engines: {node: '>=18.12.0'}
+    hasBin: true
 
   abort-controller@3.0.0:
     resolution: {integrity: sha512-h8lQ8tacZYnR3vNQTgibj+tODHI5/+l06Au2Pcriv/Gmet0eaj4TwWH41sO9wnHDiQsEj19q0drzdWdeAHtweg==}
@@ -8002,6 +8010,8 @@ snapshots:
       vue: 3.5.48(typescript@6.0.3)
     transitivePeerDependencies:
       - typescript
+
+  '@yarnpkg/cli-dist@4.19.0': {}
 
   abort-controller@3.0.0:
     dependencies:

@@ -1,4 +1,4 @@
-import { isRedlockError, type Redlock } from "@redlatch/core";
+import { isRedlockError, type Redlock } from "redlatch";
 import { countSeats, type SeatStore } from "./seat-store.ts";
 
 export interface Service {

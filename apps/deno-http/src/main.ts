@@ -1,6 +1,6 @@
-import { Redlock } from "@redlatch/core";
-import { nodeRedisNode } from "@redlatch/redis";
 import { createClient } from "redis";
+import { Redlock } from "redlatch";
+import { nodeRedisNode } from "redlatch/redis";
 import { ConfigError, readConfig } from "./config.ts";
 import { createHandler } from "./handler.ts";
 import { redisSeatStore } from "./seat-store.ts";

@@ -1,0 +1,168 @@
+import { spawn } from "node:child_process";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
+import { delimiter, join } from "node:path";
+import { freePort, type ServerPool, startServers } from "@redlatch/test-servers";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { readBlocks, readDocument } from "../src/documents.ts";
+import { commitBuild, copyRepository, repository, version } from "../src/repository.ts";
+import { execute, readRegistry, run, runLines } from "../src/run.ts";
+import { startRegistry } from "../src/start-registry.ts";
+
+// Takes commands and programs from the documents, and runs them in the state that the text assumes.
+
+const folder = mkdtempSync(join(tmpdir(), "redlatch-documented-"));
+const archive = join(folder, `redlatch-${version}.tgz`);
+let pool: ServerPool;
+
+beforeAll(async () => {
+  pool = await startServers(1);
+  await run(repository, "npm", ["pack", "--pack-destination", folder]);
+});
+
+afterAll(async () => {
+  await pool?.stop();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const createFolder = () => mkdtempSync(join(folder, "folder-"));
+
+/** Creates a project that contains the README's first program. */
+function createProject(): string {
+  const project = createFolder();
+  writeFileSync(join(project, "package.json"), '{ "name": "project" }');
+  writeFileSync(join(project, "lock.mjs"), readBlocks("README.md", "First lock")[0]!);
+  return project;
+}
+
+async function createClone(): Promise<string> {
+  const clone = createFolder();
+  await copyRepository(clone);
+  return clone;
+}
+
+const FIRST_LOCK = "No other process can hold report:daily now.\n";
+
+it("the README's first program prints its line and ends, with the packed package", async () => {
+  const cwd = createProject();
+  await run(cwd, "npm", ["install", archive, "ioredis"]);
+  const env = { REDIS_URL: pool.servers[0]!.url };
+  const printed = await execute(process.execPath, ["lock.mjs"], { cwd, env });
+  expect(printed).toEqual({ stdout: FIRST_LOCK, stderr: "" });
+});
+
+it("Yarn 4 installs the packed file, and runs the README's first program and the command", async () => {
+  const project = createProject();
+  const program = createRequire(import.meta.url).resolve("@yarnpkg/cli-dist/bin/yarn.js");
+  const env = {
+    REDIS_URL: pool.servers[0]!.url,
+    YARN_ENABLE_TELEMETRY: "0",
+    YARN_GLOBAL_FOLDER: createFolder(),
+    YARN_NPM_REGISTRY_SERVER: await readRegistry(),
+  };
+  const yarn = (...args: string[]) => run(project, process.execPath, [program, ...args], env);
+  await yarn("add", archive, "ioredis");
+  expect(await yarn("node", "lock.mjs")).toBe(FIRST_LOCK);
+  const job = ["run", "--nodes", env.REDIS_URL, "job", "--", "echo", "locked"];
+  expect(await yarn("redlatch", ...job)).toBe("locked\n");
+});
+
+it("the global installation puts the command on the PATH", async () => {
+  const [command] = readBlocks("docs/installing.md", "The command");
+  const prefix = createFolder();
+  await runLines(folder, command!.replace("VERSION", version), { npm_config_prefix: prefix });
+  expect(await run(folder, join(prefix, "bin/redlatch"), ["--version"])).toBe(`${version}\n`);
+});
+
+it("a linked clone fails with the messages that the manual quotes", async () => {
+  const clone = await createClone();
+  const manual = readDocument("docs/installing.md").replaceAll("\n", " ");
+  const [ofNpm, ofPnpm] = ["redlatch cannot be built yet", "Cannot find module"];
+  expect(manual).toContain(`"${ofNpm}"`);
+  await expect(run(createProject(), "npm", ["install", clone])).rejects.toThrow(ofNpm);
+
+  expect(manual).toContain(`"${ofPnpm}"`);
+  const project = createProject();
+  await run(project, "pnpm", ["add", "--prefer-offline", clone, "ioredis"]);
+  await expect(run(project, process.execPath, ["lock.mjs"])).rejects.toThrow(ofPnpm);
+});
+
+it("the recipe for CI runs the installed command, and downloads nothing if that is missing", async () => {
+  const [, command] = /run: (npx .*)/.exec(readDocument("docs/command-line.md"))!;
+  await using registry = await startRegistry(new Map([[repository, archive]]));
+  const project = createProject();
+  writeFileSync(join(project, "deploy.sh"), "#!/bin/sh\necho deployed\n", { mode: 0o755 });
+  const env = { CI: "true", REDLATCH_NODES: pool.servers[0]!.url };
+
+  // Without the settings and the cache of this machine's user, and with a registry that has the name.
+  const newJob = { ...env, HOME: createFolder(), npm_config_registry: registry.url };
+  await expect(runLines(project, command!, newJob)).rejects.toThrow("npx canceled");
+  expect(registry.requests).not.toContain("/redlatch.tgz");
+
+  await run(project, "npm", ["install", "--save-dev", archive]);
+  expect(await runLines(project, command!, env)).toBe("deployed\n");
+});
+
+it("no document or help text runs the command in a form that could download it", async () => {
+  const mentions = await run(repository, "git", [
+    ...["grep", "--extended-regexp", "(npx|bunx|dlx|npm exec)( -[a-z=-]*)*[ =]@?redlatch"],
+    ...["--", "*.md", "*.yml", "packages/*/src/*", "apps/*/src/*"],
+  ]);
+  const lines = mentions.trim().split("\n");
+  expect(lines.length).toBeGreaterThan(3);
+  expect(lines.filter((line) => !line.includes("npx --no -- redlatch"))).toEqual([]);
+});
+
+it("the service for Deno reserves seats outside the repository", async () => {
+  const clone = await createClone();
+  await commitBuild(clone);
+  const [install, start] = readBlocks("apps/deno-http/README.md", "Start your own service from it");
+  const project = createFolder();
+  // The built branch saves a build that the tests of the README's installation have covered.
+  const lines = install!
+    .replace("git+file:///path/to/redlatch", `git+file://${clone}#built`)
+    .replace("/path/to/redlatch", clone);
+  await runLines(project, lines);
+
+  const deno = await run(repository, process.execPath, ["apps/deno-http/scripts/deno-program.mjs"]);
+  const bin = join(createFolder(), "bin");
+  mkdirSync(bin);
+  symlinkSync(deno.trim(), join(bin, "deno"));
+  const { url } = pool.servers[0]!;
+  const port = await freePort();
+  const service = spawn("sh", ["-c", `exec ${start}`], {
+    cwd: project,
+    stdio: ["ignore", "ignore", "inherit"],
+    env: {
+      PATH: bin + delimiter + process.env["PATH"],
+      DENO_DIR: createFolder(),
+      DENO_NO_UPDATE_CHECK: "1",
+      PORT: String(port),
+      REDIS_URLS: url,
+      STORE_URL: url,
+    },
+  });
+  onTestFinished(() => void service.kill("SIGKILL"));
+
+  const show = `http://127.0.0.1:${port}/shows/hamlet`;
+  await expect.poll(async () => (await fetch(show)).status).toBe(200);
+  const response = await fetch(`${show}/reservations`, { method: "POST", body: '{ "seats": 2 }' });
+  expect(await response.json()).toMatchObject({ show: "hamlet", seats: 2, left: 98 });
+});
+
+it("the commands that deploy the Worker run in a clone that was installed but not built", async () => {
+  const clone = await createClone();
+  const needed = ["redlatch", "@redlatch/scripts", "@redlatch/app-cloudflare-worker..."];
+  const filters = needed.map((name) => `--filter=${name}`);
+  await run(clone, "pnpm", ["install", "--frozen-lockfile", "--prefer-offline", ...filters]);
+
+  const [commands] = readBlocks("apps/cloudflare-worker/README.md", "Deploy it");
+  const [putSecret, deploy] = commands!.trim().split("\n");
+  const app = join(clone, "apps/cloudflare-worker");
+  const env = { WRANGLER_SEND_METRICS: "false", TURBO_TELEMETRY_DISABLED: "1" };
+  // Without the added options, both commands need an account.
+  expect(await runLines(app, `${putSecret} --help`, env)).toContain("wrangler secret put <key>");
+  await runLines(app, `${deploy} --dry-run --outdir=upload`, env);
+  expect(readdirSync(join(app, "upload"))).toContain("worker.js");
+});
