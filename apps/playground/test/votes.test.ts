@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { parseAddress } from "../src/address/address.ts";
-import type { Cluster } from "../src/cluster/cluster.ts";
+import { Cluster } from "../src/cluster/cluster.ts";
 import type { Message } from "../src/cluster/connection.ts";
+import { DEFAULT_CONDITIONS } from "../src/cluster/settings.ts";
 import { Session } from "../src/playback/session.ts";
 import { STORIES } from "../src/stories/stories.ts";
 
@@ -80,4 +81,16 @@ it("a worker that asks for a held lock gets five refusals, also from the nodes t
   expect(nodes.map(({ name }) => ballots.get("B")!.answerOf(name))).toEqual(
     Array(5).fill("denied"),
   );
+});
+
+it("a hung node that grants the lock and then runs the release behind it is not shown as refusing", async () => {
+  const cluster = new Cluster({ ...DEFAULT_CONDITIONS, workers: 2 });
+  await cluster.clock.advanceTo(6_000);
+  cluster.breakNode(5, "hang");
+  await cluster.clock.advanceTo(7_300);
+  const ballot = cluster.ballots.get("B")!;
+  expect(ballot.answerOf("Node 5")).toBe("asked");
+  cluster.breakNode(5, "recover");
+  await cluster.clock.advance(20);
+  expect(ballot.answerOf("Node 5")).toBe("gone");
 });

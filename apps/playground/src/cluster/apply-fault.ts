@@ -21,7 +21,7 @@ export function applyToNode(node: ClusterNode, fault: NodeFault): void {
   const { redis } = node;
   switch (fault) {
     case "kill":
-      redis.kill();
+      node.kill();
       break;
     case "hang":
       redis.hang();
@@ -30,6 +30,7 @@ export function applyToNode(node: ClusterNode, fault: NodeFault): void {
       node.cutOff();
       break;
     case "forget":
+      node.kill();
       redis.restart({ persistence: "none" });
       node.reconnect();
       break;
@@ -38,7 +39,7 @@ export function applyToNode(node: ClusterNode, fault: NodeFault): void {
       break;
     case "recover":
       if (redis.state === "down") redis.restart({ persistence: "all" });
-      redis.resume();
+      node.resume();
       node.reconnect();
       node.clockAheadMs = 0;
   }

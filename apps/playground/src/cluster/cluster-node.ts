@@ -1,3 +1,4 @@
+import type { Command } from "@redlatch/core";
 import { type MemoryNode, memoryNode, type VirtualClock } from "@redlatch/testing";
 
 /** What the workers see of a node. `cut off` means that the node runs, but no message gets through. */
@@ -9,6 +10,12 @@ export interface StoredLock {
   /** The name of the worker. */
   readonly holder: string;
   readonly remainingMs: number;
+}
+
+/** The reply to a command, and the lock as the command has left it. */
+export interface Execution {
+  readonly reply: unknown;
+  readonly lock: StoredLock | undefined;
 }
 
 /** What the workers lock. */
@@ -25,6 +32,8 @@ export class ClusterNode {
   #isCutOff = false;
   /** What to call for each lost message. */
   #lost: (() => void)[] = [];
+  /** The commands that have arrived while the node hangs. */
+  readonly #heldBack: (() => void)[] = [];
   readonly #clock: VirtualClock;
   #quarantinedUntilMs = 0;
 
@@ -45,6 +54,26 @@ export class ClusterNode {
   deliver(message: () => void, onLost: () => void): void {
     if (this.#isCutOff) this.#lost.push(onLost);
     else message();
+  }
+
+  /** Runs a command, or holds it back while the node hangs. An error is a reply, too. */
+  run(command: Command): Promise<Execution> {
+    return new Promise((resolve) => {
+      const execute = (): void => resolve({ reply: this.#reply(command), lock: this.readLock() });
+      if (this.redis.state === "hung") this.#heldBack.push(execute);
+      else execute();
+    });
+  }
+
+  /** Ends the node. The commands that it has held back fail. */
+  kill(): void {
+    this.redis.kill();
+    this.#runHeldBack();
+  }
+
+  resume(): void {
+    this.redis.resume();
+    this.#runHeldBack();
   }
 
   cutOff(): void {
@@ -73,5 +102,17 @@ export class ClusterNode {
     if (typeof stored?.value !== "string") return undefined;
     const [token = "", holder = ""] = stored.value.split(":");
     return { token, holder, remainingMs: Math.max(0, stored.remainingMs ?? 0) };
+  }
+
+  #runHeldBack(): void {
+    for (const execute of this.#heldBack.splice(0)) execute();
+  }
+
+  #reply(command: Command): unknown {
+    try {
+      return this.redis.execute(command);
+    } catch (error) {
+      return error;
+    }
   }
 }

@@ -2,7 +2,7 @@ import type { Command, RedisNode } from "@redlatch/core";
 import type { VirtualClock } from "@redlatch/testing";
 import type { WorkerProcess } from "../workers/worker-process.ts";
 import type { Answer, Ballot } from "./ballot.ts";
-import type { ClusterNode } from "./cluster-node.ts";
+import type { ClusterNode, Execution } from "./cluster-node.ts";
 import type { SeededRandom, Span } from "./seeded-random.ts";
 
 /** A message on its way. Times are those of the virtual clock. */
@@ -48,8 +48,9 @@ export class Connection implements RedisNode {
     const { node, ballot } = this.#options;
     const token = ballot.noteCommand(node.name, command);
     await this.#travel("there");
-    const reply = await node.redis.send(command).catch((error: Error) => error);
-    const answer = token ? findAnswer(node, token, reply) : undefined;
+    const { reply, lock } = await node.run(command);
+    const answer = token ? findAnswer(token, { reply, lock }) : undefined;
+    if (answer === "granted") node.noteQuarantine(0);
     await this.#travel("back", answer);
     if (token && answer) ballot.noteAnswer(node.name, token, answer);
     if (reply instanceof Error) throw reply;
@@ -90,11 +91,11 @@ export class Connection implements RedisNode {
 }
 
 /**
- * Finds out how a node has just answered the question for the lock. Looks at what the node has stored, because the
+ * Finds out how a node has answered the question for the lock. Looks at what the node has stored, because the
  * form of stored locks is stable, and the replies of the scripts are private to the core.
  */
-function findAnswer(node: ClusterNode, token: string, reply: unknown): Answer | undefined {
-  if (!(reply instanceof Error)) return node.readLock()?.token === token ? "granted" : "denied";
+function findAnswer(token: string, { reply, lock }: Execution): Answer | undefined {
+  if (!(reply instanceof Error)) return lock?.token === token ? "granted" : "denied";
   // If the node does not know the script yet, the core asks again with the script's text.
   return reply.message.startsWith("NOSCRIPT") ? undefined : "failed";
 }

@@ -46,6 +46,5 @@ function noteQuarantine(votes: readonly Vote[], nodes: readonly ClusterNode[]): 
   for (const vote of votes) {
     const node = nodes.find(({ name }) => name === vote.node);
     if (vote.outcome === "failed") node?.noteQuarantine(vote.quarantinedMs ?? 0);
-    if (vote.outcome === "granted") node?.noteQuarantine(0);
   }
 }
