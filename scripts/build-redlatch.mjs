@@ -3,6 +3,7 @@ import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { rollup } from "rollup";
 import { dts } from "rollup-plugin-dts";
+import { recordBuild } from "./build-state.mjs";
 import { bundledLicences } from "./bundled-licences.mjs";
 import { inRepository, root } from "./repository.mjs";
 import { listModules, listRedlatchModules, toAliases } from "./workspace.mjs";
@@ -129,8 +130,10 @@ async function markTypes() {
   }
 }
 
-rmSync(inRepository("dist"), { recursive: true, force: true });
-await buildCode();
-await buildTypes();
-await markTypes();
-renamePackages();
+await recordBuild(async () => {
+  rmSync(inRepository("dist"), { recursive: true, force: true });
+  await buildCode();
+  await buildTypes();
+  await markTypes();
+  renamePackages();
+});

@@ -1,33 +1,46 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
-import { inRepository } from "./repository.mjs";
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { inRepository, root } from "./repository.mjs";
 import { listPackages } from "./workspace.mjs";
 
-/** Returns whether the build of the package `redlatch` is missing, or older than something that it may be made of. */
+/** Contains the hash of the files from which `dist` was built. It is not packed. */
+const STAMP = inRepository("dist/.built-from");
+
+/** Returns whether the build of the package `redlatch` is missing, incomplete, or made from other files than today's. */
 export function isRedlatchStale() {
-  // The types are written last.
-  const builtAt = changedAt(inRepository("dist/index.d.cts"));
-  return listInputs().some((path) => changedAt(path) > builtAt);
+  return !existsSync(STAMP) || readFileSync(STAMP, "utf8") !== hashInputs();
 }
 
-/** Folders count, too, because their time shows that a file was deleted or renamed. */
+/** Runs a build and records its inputs. A build that is interrupted, or overtaken by an edit, stays stale. */
+export async function recordBuild(build) {
+  const hash = hashInputs();
+  await build();
+  writeFileSync(STAMP, hash);
+}
+
+function hashInputs() {
+  const hash = createHash("sha256");
+  for (const file of listInputs())
+    hash.update(`${relative(root, file)}\0`).update(readFileSync(file));
+  return hash.digest("hex");
+}
+
 function listInputs() {
   const scripts = readdirSync(inRepository("scripts")).filter((file) => file.endsWith(".mjs"));
-  return [
-    inRepository("package.json"),
+  const paths = [
+    ...["package.json", "pnpm-lock.yaml", "tsconfig.base.json"].map((file) => inRepository(file)),
     ...scripts.map((file) => inRepository("scripts", file)),
     ...listPackages().flatMap((folder) => [
       join(folder, "package.json"),
+      join(folder, "tsconfig.json"),
       ...listTree(join(folder, "src")),
     ]),
   ];
+  return paths.filter((path) => existsSync(path) && statSync(path).isFile()).sort();
 }
 
 function listTree(folder) {
   if (!existsSync(folder)) return [];
-  return [folder, ...readdirSync(folder, { recursive: true }).map((path) => join(folder, path))];
-}
-
-function changedAt(path) {
-  return existsSync(path) ? statSync(path).mtimeMs : 0;
+  return readdirSync(folder, { recursive: true }).map((path) => join(folder, path));
 }

@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { readJson, root } from "./repository.mjs";
 
-// Reads from the manifests which packages and modules there are, so that no build or test keeps a list of its own.
+// Reads from the manifests which packages and modules there are, so that a new one is not forgotten.
 // `checkout` is this repository, or a folder with the packages of another commit.
 
 /** Lists the folders of the packages in `packages`. */

@@ -58,9 +58,9 @@ function createProject(dependencies = {}): string {
 const start = (project: string, program: string) =>
   run(project, process.execPath, [program], { REDIS_URL: pool.servers[0]!.url });
 
-/** The names of chunks depend on where the package was built. */
+/** The names of chunks depend on where the package was built. The build's stamp is not packed. */
 const builtFiles = (root: string) =>
-  readdirSync(join(root, "dist")).filter((file) => !file.startsWith("chunk-"));
+  readdirSync(join(root, "dist")).filter((file) => !/^(chunk-|\.built-from$)/.test(file));
 
 async function expectInstalled(project: string): Promise<void> {
   expect(builtFiles(join(project, "node_modules/redlatch"))).toEqual(builtFiles(repository));
