@@ -30,6 +30,7 @@ export async function createNewUser(home: string): Promise<Shell> {
     XDG_CONFIG_HOME: join(home, ".config"),
     XDG_DATA_HOME: join(home, ".local/share"),
     XDG_STATE_HOME: join(home, ".local/state"),
+    TMPDIR: home,
     npm_config_registry: await readRegistry(),
   };
   return (cwd, lines) =>

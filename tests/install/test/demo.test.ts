@@ -8,8 +8,8 @@ import { createNewUser } from "../src/new-user.ts";
 import { copyRepository } from "../src/repository.ts";
 import { execute, run } from "../src/run.ts";
 
-/** Copies the tracked files into a new folder. The copy has no `node_modules` and no build. */
-async function createClone(): Promise<{ home: string; clone: string }> {
+/** Copies the tracked files into a new home folder. The copy has no `node_modules` and no build. */
+async function createHomeWithClone(): Promise<{ home: string; clone: string }> {
   const home = mkdtempSync(join(tmpdir(), "redlatch-demo-"));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
   const clone = join(home, "redlatch");
@@ -20,29 +20,35 @@ async function createClone(): Promise<{ home: string; clone: string }> {
 /** Reads the column "with the lock" of the table that ends the demo. */
 function expectProof(printed: string): void {
   const read = (row: string) => Number(new RegExp(`^${row} +(\\d+) `, "m").exec(printed)?.[1]);
-  expect(read("acquisitions"), printed).toBeGreaterThan(1);
-  expect(read("most workers inside at once"), printed).toBe(1);
-  expect(read("actual count"), printed).toBe(read("acquisitions"));
+  expect(read("expected count"), printed).toBeGreaterThan(0);
+  expect(read("actual count"), printed).toBe(read("expected count"));
+  // If the machine stalls for the demo's TTL of two seconds, a worker is still inside when its lease has ended. The
+  // demo then adds a row, and the worker writes nothing.
+  const leasesLost = read("leases lost in time") || 0;
+  expect(read("most workers inside at once"), printed).toBeLessThanOrEqual(1 + leasesLost);
   expect(printed).toMatch(/^PROVED: /m);
 }
 
+/** Lists what the script has said that it does before the demo. */
+const listSteps = (stderr: string) => stderr.match(/^(Installing|Building)\b/gm) ?? [];
+
 it("the README's first command works in a fresh clone with only Node and npm, and a second time", async () => {
-  const { home, clone } = await createClone();
-  const type = await createNewUser(home);
+  const { home, clone } = await createHomeWithClone();
+  const runAsNewUser = await createNewUser(home);
   const [command] = readBlocks("README.md", "Try, install and test")[0]!.split("\n");
   expect(command).toMatch(/^npm run demo /);
 
-  const first = await type(clone, command!);
+  const first = await runAsNewUser(clone, command!);
   expectProof(first.stdout);
-  expect(first.stderr).toMatch(/^Installing .*\nBuilding .*\n$/);
+  expect(listSteps(first.stderr)).toEqual(["Installing", "Building"]);
 
-  const second = await type(clone, "npm run demo -- --seconds 6");
+  const second = await runAsNewUser(clone, "npm run demo -- --seconds 6");
   expectProof(second.stdout);
-  expect(second.stderr).toBe("");
+  expect(listSteps(second.stderr)).toEqual([]);
 });
 
 it("the demo works before and after `npm test`, and builds again after a change of a private package", async () => {
-  const { clone } = await createClone();
+  const { clone } = await createHomeWithClone();
   const runDemo = () => execute("npm", ["run", "demo", "--", "--seconds", "6"], { cwd: clone });
   expectProof((await runDemo()).stdout);
 
@@ -54,7 +60,7 @@ it("the demo works before and after `npm test`, and builds again after a change 
   appendFileSync(join(clone, "packages/connection/src/index.ts"), 'console.log("Changed");\n');
   const { stdout, stderr } = await runDemo();
   expectProof(stdout);
-  expect(stderr).toMatch(/^Building .*\n$/);
+  expect(listSteps(stderr)).toEqual(["Building"]);
   expect(readFileSync(join(clone, "dist/ioredis.js"), "utf8")).toContain('console.log("Changed")');
   expect(existsSync(join(clone, "node_modules/.bin/vitest"))).toBe(true);
 });

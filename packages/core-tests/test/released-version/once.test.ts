@@ -59,11 +59,13 @@ describe.each(bothOrders(releasesSince("b09746d")))("first %s, then %s", (first,
 
   it("the other version runs the work after keepMs, although the record is still there", async () => {
     const [runner, reader] = [start(first), start(second)];
-    // The reader is connected before the record's few seconds begin.
-    await reader.ask("inspect", "token");
+    // A record outlives its result for as long as the record that it has replaced: here a tombstone, for a day.
+    await runner.ask("forget", "token");
+    await untilAllHave(TOMBSTONE);
     await runner.ask("once", "token", { keepMs: 10 }, "old");
     await untilAllHave(RESULT);
     await sleep(200);
+    expect(await servers()[0]!.command("PTTL", RECORD_KEY)).toBeGreaterThan(KEEP.keepMs);
     expect(await reader.ask("once", "token", KEEP, "new")).toEqual({ ran: true, value: "new" });
   });
 
