@@ -94,3 +94,12 @@ it("a hung node that grants the lock and then runs the release behind it is not 
   await cluster.clock.advance(20);
   expect(ballot.answerOf("Node 5")).toBe("gone");
 });
+
+it("a node that gives the holder its key after the attempt gets a tick, too", async () => {
+  const session = open("forgets");
+  await playSlowly(session);
+  const { nodes, ballots } = session.cluster;
+  const [first] = nodes;
+  expect(first!.readLock()?.holder).toBe("A");
+  expect(ballots.get("A")!.answerOf(first!.name)).toBe("granted");
+});

@@ -30,9 +30,11 @@ export class Ballot {
   /** The vote of a node. Undefined if the worker did not ask this node. */
   answerOf(node: string): ShownVote | undefined {
     const answer = this.#answers.get(node);
-    if (answer !== "granted") return answer;
+    if (answer !== "granted" && answer !== "denied") return answer;
     const stored = this.#nodes.find(({ name }) => name === node)?.readLock();
-    return stored?.token === this.#token ? "granted" : "gone";
+    // A node that has refused the attempt may grant the lock later, when the holder extends it.
+    if (stored?.token === this.#token) return "granted";
+    return answer === "granted" ? "gone" : "denied";
   }
 
   /** Whether the attempt is not decided yet. */

@@ -65,7 +65,7 @@ export const majorityFails: Story = {
     {
       when: ({ happenings, all }) =>
         count(happenings, "started") > 0 && count(all, "two-holders") === 0,
-      text: "The workers go on. For a while nobody had the lock, and at no time had two workers.",
+      text: "The workers go on. For a while nobody had the lock, and no two workers ever had it at once.",
     },
   ],
 };
