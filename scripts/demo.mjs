@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { isRedlatchStale } from "./build-state.mjs";
 import { main, output, run } from "./command.mjs";
 import { inRepository, readJson, root } from "./repository.mjs";
-import { environmentWithTools } from "./tools.mjs";
+import { environmentWithTools, removeNpmInstallation } from "./tools.mjs";
 
 // `npm run demo`: builds the package `redlatch` if necessary, and runs its command `demo`.
 
@@ -19,6 +19,7 @@ function isInstalled() {
 /** Installs only the root's dependencies, and keeps what `npm test` or `pnpm install` has installed. */
 function install() {
   const options = { cwd: root, env: environmentWithTools() };
+  removeNpmInstallation();
   output("pnpm", ["install", "--frozen-lockfile", "--filter=redlatch"], options);
 }
 

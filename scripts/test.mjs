@@ -3,7 +3,7 @@ import { Failure, main, output, run } from "./command.mjs";
 import { ensurePrograms } from "./programs.mjs";
 import { inRepository, root } from "./repository.mjs";
 import { readReport, reportPath } from "./test-report.mjs";
-import { environmentWithTools } from "./tools.mjs";
+import { environmentWithTools, removeNpmInstallation } from "./tools.mjs";
 
 // `npm test` (quick) and `npm run test:full`. Further arguments go to vitest.
 const [tier, ...vitestArguments] = process.argv.slice(2);
@@ -46,6 +46,7 @@ function inPipe(...options) {
 
 function install(filters) {
   console.log("Installing npm packages into node_modules, with the pinned pnpm through npx");
+  removeNpmInstallation();
   return pnpm("install", "--frozen-lockfile", ...filters, ...inPipe("--loglevel=error"));
 }
 

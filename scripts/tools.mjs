@@ -1,3 +1,4 @@
+import { existsSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { output } from "./command.mjs";
 import { inRepository, readJson } from "./repository.mjs";
@@ -15,6 +16,15 @@ export function environmentWithTools() {
   const { packageManager } = readJson(inRepository("package.json"));
   environment.PATH = pathThroughNpx(packageManager.split("+")[0]);
   return environment;
+}
+
+/**
+ * Deletes `node_modules` if npm has written to it. `npm install` removes some of pnpm's links, and `pnpm install` does
+ * not notice that they are missing.
+ */
+export function removeNpmInstallation() {
+  if (!existsSync(inRepository("node_modules/.package-lock.json"))) return;
+  rmSync(inRepository("node_modules"), { recursive: true });
 }
 
 function pathThroughNpx(tool) {

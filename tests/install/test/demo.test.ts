@@ -47,15 +47,15 @@ it("the README's first command works in a fresh clone with only Node and npm, an
   expect(listSteps(second.stderr)).toEqual([]);
 });
 
-it("the demo works before and after `npm test`, and builds again after a change of a private package", async () => {
+it("the demo, `npm test` and `npm install` can follow each other, and the demo builds a changed private package", async () => {
   const { clone } = await createHomeWithClone();
   const runDemo = () => execute("npm", ["run", "demo", "--", "--seconds", "6"], { cwd: clone });
   expectProof((await runDemo()).stdout);
 
   // One file of tests is enough, because all stages before the tests run in full.
   const server = { REDLATCH_REDIS_SERVER: requireProgram("redis-server") };
-  const tested = await run(clone, "npm", ["test", "--", "test/tally.test.ts"], server);
-  expect(tested).toContain("The quick tests passed");
+  const runTests = () => run(clone, "npm", ["test", "--", "test/tally.test.ts"], server);
+  expect(await runTests()).toContain("The quick tests passed");
 
   appendFileSync(join(clone, "packages/connection/src/index.ts"), 'console.log("Changed");\n');
   const { stdout, stderr } = await runDemo();
@@ -63,4 +63,7 @@ it("the demo works before and after `npm test`, and builds again after a change 
   expect(listSteps(stderr)).toEqual(["Building"]);
   expect(readFileSync(join(clone, "dist/ioredis.js"), "utf8")).toContain('console.log("Changed")');
   expect(existsSync(join(clone, "node_modules/.bin/vitest"))).toBe(true);
+
+  await run(clone, "npm", ["install"]);
+  expect(await runTests()).toContain("The quick tests passed");
 });
