@@ -299,6 +299,9 @@ importers:
       '@redlatch/redlock-4':
         specifier: workspace:^
         version: link:../redlock-4
+      '@redlatch/reentrant':
+        specifier: workspace:^
+        version: link:../reentrant
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../test-servers
