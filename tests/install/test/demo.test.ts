@@ -52,10 +52,14 @@ it("the demo, `npm test` and `npm install` can follow each other, and the demo b
   const runDemo = () => execute("npm", ["run", "demo", "--", "--seconds", "6"], { cwd: clone });
   expectProof((await runDemo()).stdout);
 
+  // npm damages an installation of pnpm that has the tools for tests.
+  await run(clone, "pnpm", ["install", "--frozen-lockfile", "--filter=@redlatch/scripts"]);
+  await run(clone, "npm", ["install"]);
+
   // One file of tests is enough, because all stages before the tests run in full.
   const server = { REDLATCH_REDIS_SERVER: requireProgram("redis-server") };
-  const runTests = () => run(clone, "npm", ["test", "--", "test/tally.test.ts"], server);
-  expect(await runTests()).toContain("The quick tests passed");
+  const tested = await run(clone, "npm", ["test", "--", "test/tally.test.ts"], server);
+  expect(tested).toContain("The quick tests passed");
 
   appendFileSync(join(clone, "packages/connection/src/index.ts"), 'console.log("Changed");\n');
   const { stdout, stderr } = await runDemo();
@@ -63,7 +67,4 @@ it("the demo, `npm test` and `npm install` can follow each other, and the demo b
   expect(listSteps(stderr)).toEqual(["Building"]);
   expect(readFileSync(join(clone, "dist/ioredis.js"), "utf8")).toContain('console.log("Changed")');
   expect(existsSync(join(clone, "node_modules/.bin/vitest"))).toBe(true);
-
-  await run(clone, "npm", ["install"]);
-  expect(await runTests()).toContain("The quick tests passed");
 });
