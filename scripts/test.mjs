@@ -17,7 +17,7 @@ const TIERS = {
     "Redis server": () => ensurePrograms(["redis-server"]),
     // Without the option, biome colours each character in a pipe.
     "format and lint": () => pnpm("exec", "biome", "ci", ...inPipe("--colors=off")),
-    types: () => pnpm("exec", "tsc", "--project", "tsconfig.sources.json"),
+    types: () => pnpm("exec", "node", "scripts/check-types.mjs", "tsconfig.sources.json"),
     build: () => pnpm("--silent", "run", "build"),
     tests: runTests,
   },
