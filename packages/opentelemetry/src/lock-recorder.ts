@@ -79,14 +79,18 @@ export class LockRecorder {
     this.#waiting.begin(resources, this.#describe(resources));
   }
 
-  acquired({ resources, waitedMs, attempts }: RedlockEvents["acquired"]): void {
-    this.#recordCall(resources, "acquired", waitedMs, { "redlatch.attempts": attempts });
+  acquired({ resources, waitedMs, attempts, isHit }: RedlockEvents["acquired"]): void {
+    this.#recordCall(resources, isHit ? "hit" : "acquired", waitedMs, {
+      "redlatch.attempts": attempts,
+    });
     this.#contexts.set(resources, context.active());
     this.#held.begin(resources, this.#describe(resources));
   }
 
-  refused({ resources, code, waitedMs, owner }: RedlockEvents["refused"]): void {
-    this.#recordCall(resources, REFUSALS[code], waitedMs, { "redlatch.owner": owner });
+  refused({ resources, code, waitedMs, owner, isHit }: RedlockEvents["refused"]): void {
+    this.#recordCall(resources, isHit ? "hit" : REFUSALS[code], waitedMs, {
+      "redlatch.owner": owner,
+    });
   }
 
   /** A lease has ended. Also called for leases that have ended before. */

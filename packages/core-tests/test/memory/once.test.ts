@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { forget, once, type RedisNode } from "@redlatch/core";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { Deployment } from "./deployment.ts";
 
 const KEEP = { keepMs: 60_000 };
@@ -144,4 +144,128 @@ it.each([
     watches ? { code: "RESULT_NOT_STORED", value: "half" } : { ran: true, value: "all" },
   );
   expect(await ask(() => "all", {}, deployment.redlock())).toEqual({ value: "all", ran: watches });
+});
+
+it.each([
+  [(seconds: number) => seconds * 1_000.3, 2_000],
+  [() => -5, 10],
+])("keepMs can be a function of the value: %s", async (keepMs, expectedMs) => {
+  const { deployment, ask } = setUp();
+  deployment.roundTripsMs.fill(0.1);
+  await ask(() => 2, { keepMs });
+  await deployment.clock.advance(expectedMs - 3);
+  expect((await ask(() => 3)).ran).toBe(false);
+  await deployment.clock.advance(6);
+  expect((await ask(() => 3)).ran).toBe(true);
+});
+
+it("keepMs gets what the work has returned, and only in the runner. It may return Infinity", async () => {
+  const { deployment, ask } = setUp();
+  const returned = { at: new Date(0) };
+  const keepMs = vi.fn(() => Infinity);
+  await ask(() => returned, { keepMs });
+  await deployment.clock.advance(3_600_000);
+  expect((await ask(() => "other", { keepMs })).ran).toBe(false);
+  expect(keepMs.mock.calls).toEqual([[returned]]);
+});
+
+it.each([
+  ["throws", () => JSON.parse("{"), "JSON"],
+  ["returns NaN", () => Number.NaN, "keepMs must return a number of milliseconds, got NaN"],
+  ["returns the value", (value: string) => value, "got string"],
+  ["is async", () => Promise.reject(new Error("unheard")), "got a promise"],
+])(
+  "if keepMs %s, the runner keeps its value, and nothing is stored",
+  async (_, keepMs, message) => {
+    const { ask } = setUp();
+    const error = await ask(() => "s3cret", { keepMs }).catch((error) => error);
+    expect(error).toMatchObject({ code: "RESULT_NOT_STORED", value: "s3cret" });
+    expect(error.message).toContain(message);
+    expect(inspect(error, { depth: null })).not.toContain("s3cret");
+    expect(await ask(() => "next", { waitMs: 0 })).toEqual({ value: "next", ran: true });
+  },
+);
+
+it.each([600, 1_200, 1_700, 5_000])(
+  "a runner whose store is confirmed %i ms late gets its value, or an error that has it",
+  async (lateMs) => {
+    const { deployment, ask } = setUp();
+    let isLate = false;
+    const slow = deployment.redlock({}, (node) => ({
+      ...node,
+      send: (command, options) =>
+        node.send(command, options).finally(() => isLate && deployment.sleep(lateMs)),
+    }));
+    await ask(() => "loads the scripts", { keepMs: 10 });
+    await deployment.clock.advance(100);
+    const work = () => {
+      isLate = true;
+      return "charged";
+    };
+    const outcome = await ask(work, {}, slow).catch((error) => error);
+    expect([undefined, "RESULT_NOT_STORED"]).toContain(outcome.code);
+    expect(outcome.value).toBe("charged");
+    if (lateMs === 600) expect(outcome.ran).toBe(true);
+  },
+);
+
+it('a runner that has lost its lease gets its stored value, also with onLost: "throw"', async () => {
+  const { deployment, ask } = setUp();
+  const work = () => deployment.sleep(500).then(() => "charged");
+  const options = { ttlMs: 100, autoExtend: false, onLost: "throw" };
+  expect(await ask(work, options).catch((error) => error)).toMatchObject({ value: "charged" });
+});
+
+it.each([
+  ["the same text", "old", "old", true],
+  ["another text", "new", "old", false],
+  ["the same JSON", { at: new Date(0), no: undefined }, { at: new Date(0).toJSON() }, true],
+  ["undefined and no value", undefined, undefined, true],
+  ["undefined and a value", "new", undefined, false],
+  ["null and no value", undefined, null, false],
+])("forget with a value compares the JSON: %s", async (_, stored, value, isForgotten) => {
+  const { deployment, redlock, ask } = setUp();
+  await ask(() => stored, { fingerprint: "x" });
+  await deployment.run(forget(redlock, "a", { value }));
+  expect((await ask(() => 1, { fingerprint: "x" })).ran).toBe(isForgotten);
+});
+
+it("forget refuses a value that is not JSON, and stores nothing for a key without a result", async () => {
+  const { deployment, redlock } = setUp();
+  await expect(forget(redlock, "a", { value: new Map() })).rejects.toThrow("value must be");
+  await deployment.run(forget(redlock, "a", { value: "old" }));
+  expect(await deployment.servers[0]!.send(["GET", "result-00gd0:lock:once:a"])).toBeNull();
+});
+
+it("one refresh serves 40 callers in four processes that forget a revoked token", async () => {
+  const { deployment } = setUp();
+  let tokens = 0;
+  const refresh = () => deployment.sleep(100).then(() => ++tokens);
+  const requests = [1, 2, 3, 4].flatMap(() => {
+    const redlock = deployment.redlock();
+    return Array.from({ length: 10 }, async () => {
+      const { value } = await once(redlock, "a", KEEP, refresh);
+      await deployment.sleep(2_000 - deployment.clock.now + deployment.vary(300));
+      await forget(redlock, "a", { value });
+      return (await once(redlock, "a", KEEP, refresh)).value;
+    });
+  });
+  expect(new Set(await deployment.run(Promise.all(requests)))).toEqual(new Set([2]));
+});
+
+it("forget with a value completes a forget that has reached only a minority", async () => {
+  const { deployment, ask, without } = setUp();
+  await ask(() => "revoked");
+  const failing = deployment.redlock({}, (node) => ({
+    name: node.name,
+    send: (command, options) =>
+      node.name !== "s0" && command.some((part) => /^\d+ \d+ $/.test(part))
+        ? Promise.reject(new Error("down"))
+        : node.send(command, options),
+  }));
+  const options = { value: "revoked", ttlMs: 500, waitMs: 0 };
+  await expect(deployment.run(forget(failing, "a", options))).rejects.toThrow();
+  await deployment.clock.advance(5_000);
+  await deployment.run(forget(without("s2"), "a", options));
+  expect(await ask(() => "new", {}, without("s0"))).toEqual({ value: "new", ran: true });
 });

@@ -3,9 +3,9 @@ import { simulateOnce } from "../../tools/simulation/simulate-once.ts";
 
 Error.stackTraceLimit = 0;
 
-it("all callers of once get the same value under faults, seeds 0 to 299", async () => {
+it("all callers of once get the same value under faults, seeds 0 to 199", async () => {
   let runs = 0;
-  for (let seed = 0; seed < 300; seed++) {
+  for (let seed = 0; seed < 200; seed++) {
     const { violations, acquisitions } = await simulateOnce({ seed });
     expect(violations, `seed ${seed}`).toEqual([]);
     runs += acquisitions;

@@ -151,15 +151,26 @@ it("the built types declare nothing internal, so that an editor shows only what 
     .filter((name) => !new RegExp(`\\b${name}\\b`).test(exported));
   // Public classes and functions are described with these.
   expect(hidden.sort()).toEqual([
+    "AnyIfUnknown",
     "BaseElection",
     "ErrorByCode",
     "Holder",
+    "IfChangedByJson",
+    "JsonifiedArray",
+    "JsonifiedElement",
+    "JsonifiedMembers",
+    "KeyOfData",
     "OptionalAsyncDisposable",
   ]);
 });
 
 /** The compiler takes its time on a busy machine. */
 const COMPILING = { timeout: 300_000 };
+
+it("the built types give the value of once the type that JSON leaves", COMPILING, () => {
+  const program = readFileSync(new URL("programs/once-types.ts", import.meta.url), "utf8");
+  expect(findFaults(program, RESOLUTIONS[0]!)).toEqual([]);
+});
 
 describe.each(RESOLUTIONS)("the built types under %s", COMPILING, (...resolution) => {
   it("the built types compile with only the types of ES2020 and DOM, and with their declarations checked", () => {

@@ -8,7 +8,9 @@ type Build = Pick<typeof core, "Redlock" | "once" | "forget">;
 interface Call {
   readonly startMs: number;
   endMs: number;
-  readonly forgets: boolean;
+  /** For `forget`: the value that it forgets. */
+  readonly forgets: number | "any" | undefined;
+  /** For `once`: the value that it got. */
   value?: number;
 }
 
@@ -29,12 +31,14 @@ const OPTIONS = {
   onNodeListMismatch: "ignore",
 } as const;
 const CLIENTS = 4;
-const TURNS = 4;
+const TURNS = 3;
+const CRASHED = new Error("crashed");
 const KEEP = { keepMs: 3_600_000 };
 
 /**
  * Lets processes call `once` and `forget` for one key. Each is cut off from a minority, may have a wrong clock, and may
- * crash at any command. Commands are lost, late and repeated. Work may throw or outlast its lease.
+ * crash at any command. Commands are lost, late and repeated. Work may throw or outlast its lease. A process has up to
+ * three tasks, which share their rounds, and may abort or have no time to wait.
  */
 export async function simulateOnce({
   seed,
@@ -50,6 +54,9 @@ export async function simulateOnce({
   /** When each value was made. */
   const madeMs: number[] = [];
   const faults: string[] = [];
+  /** The process of each call of `once` that has not ended. */
+  const waiting = new Map<Call, core.Redlock>();
+  let isHealthy = false;
   let events = 0;
   let tokens = 0;
   const random = { uniform: () => chance.uniform(), token: () => `t${++tokens}` };
@@ -57,25 +64,30 @@ export async function simulateOnce({
   function startProcess(): core.Redlock {
     const unreachable = chance.odds(0.7) && chance.pick(servers);
     let commandsLeft = chance.odds(0.3) ? chance.whole(2, 12) : Infinity;
+    // Another process can forget a value while a distant one waits for it.
+    const replyMs = chance.odds(0.3) ? 25 : 5;
     const deliver = (server: MemoryNode, command: core.Command): Promise<unknown> =>
       sleep(chance.between(1, chance.odds(0.1) ? 400 : 5)).then(() => server.send(command));
     const connect = (server: MemoryNode): core.RedisNode => ({
       name: server.name,
       async send(command) {
+        if (commandsLeft-- <= 0) throw CRASHED;
         events++;
-        if (commandsLeft-- <= 0 || server === unreachable || chance.odds(0.05)) {
+        if (server === unreachable || chance.odds(0.05)) {
           faults.push(`${clock.now.toFixed(1)} ms: a command to ${server.name} is lost`);
           throw new Error("lost");
         }
         if (chance.odds(0.05)) deliver(server, command).catch(() => {});
-        return deliver(server, command).finally(() => sleep(chance.between(1, 5)));
+        return deliver(server, command).finally(() => sleep(chance.between(1, replyMs)));
       },
     });
     const skewMs = chance.odds(0.3) ? chance.between(-20_000, 20_000) : 0;
     const ownClock = {
       monotonicMs: () => clock.monotonicMs(),
       wallMs: () => clock.wallMs() + skewMs,
-      after: clock.after.bind(clock),
+      // The calls of a crashed process fail. Its work in the background, such as repeated releases, ends.
+      after: (ms: number, callback: () => void, isBackground?: boolean) =>
+        isBackground && commandsLeft <= 0 ? () => {} : clock.after(ms, callback, isBackground),
     };
     return new Redlock(servers.map(connect), {
       ...OPTIONS,
@@ -87,27 +99,57 @@ export async function simulateOnce({
 
   async function work(): Promise<number> {
     await sleep(chance.between(1, chance.odds(0.3) ? 500 : 20));
-    if (calls.length <= CLIENTS * TURNS && chance.odds(0.1)) throw new Error("failed");
+    if (!isHealthy && chance.odds(0.1)) throw new Error("failed");
     return madeMs.push(clock.now) - 1;
   }
 
-  async function call(redlock: core.Redlock, forgets: boolean): Promise<void> {
-    const entry: Call = { startMs: clock.now, endMs: Infinity, forgets };
-    calls.push(entry);
-    if (forgets) await forget(redlock, "a");
-    else entry.value = (await once(redlock, "a", KEEP, work)).value;
-    entry.endMs = clock.now;
+  function begin(forgets?: Call["forgets"]): Call {
+    const call = { startMs: clock.now, endMs: Infinity, forgets };
+    calls.push(call);
+    return call;
+  }
+
+  async function callOnce(redlock: core.Redlock, options: core.UsingOptions = {}): Promise<void> {
+    const call = begin();
+    waiting.set(call, redlock);
+    try {
+      call.value = (await once(redlock, "a", { ...KEEP, ...options }, work)).value;
+      call.endMs = clock.now;
+    } finally {
+      waiting.delete(call);
+    }
+  }
+
+  async function callForget(redlock: core.Redlock): Promise<void> {
+    const seen = calls.flatMap(({ value }) => value ?? []).slice(-3);
+    const value = seen.length > 0 && chance.odds(0.7) ? chance.pick(seen) : undefined;
+    const call = begin(value ?? "any");
+    await forget(redlock, "a", value === undefined ? {} : { value });
+    call.endMs = clock.now;
+    // The rounds of these processes were sent before `forget` ended, so a new call must not accept them.
+    await Promise.allSettled([...new Set(waiting.values())].map((other) => callOnce(other)));
+  }
+
+  async function runTask(redlock: core.Redlock): Promise<void> {
+    await sleep(chance.odds(0.5) ? 0 : chance.between(0, 40));
+    if (chance.odds(0.25)) return callForget(redlock);
+    const request = new AbortController();
+    if (chance.odds(0.1)) clock.after(chance.between(0, 50), () => request.abort());
+    const waitMs = chance.odds(0.3) ? chance.pick([0, 20]) : OPTIONS.waitMs;
+    return callOnce(redlock, { waitMs, signal: request.signal });
   }
 
   const clients = Array.from({ length: CLIENTS }, async () => {
     for (let turn = 0; turn < TURNS; turn++) {
       await sleep(chance.between(0, 100));
-      await call(startProcess(), chance.odds(0.1)).catch(() => {});
+      const redlock = startProcess();
+      await Promise.allSettled(Array.from({ length: chance.whole(1, 3) }, () => runTask(redlock)));
     }
   });
   await clock.runUntil(Promise.all(clients), 60_000);
+  isHealthy = true;
   // Rejects if a healthy process gets no value after the faults.
-  await clock.runUntil(call(new Redlock(servers, { clock, random }), false), 60_000);
+  await clock.runUntil(callOnce(new Redlock(servers, { clock, random })), 60_000);
   return {
     acquisitions: madeMs.length,
     calls,
@@ -117,22 +159,19 @@ export async function simulateOnce({
   };
 }
 
-/** Values differ only across a `forget`, and a value that was made before one is never given out after it. */
+/** A value is replaced only after a `forget` that applies to it, and is never given out after such a `forget` has ended. */
 function judge(calls: readonly Call[], madeMs: readonly number[]): readonly string[] {
-  const forgets = calls.filter(({ forgets }) => forgets);
-  const answered = calls.filter(({ value }) => value !== undefined);
-  const mayBeForgotten = (a: Call, b: Call): boolean =>
-    forgets.some(
-      ({ startMs, endMs }) =>
-        startMs <= Math.max(a.endMs, b.endMs) && endMs >= Math.min(a.startMs, b.startMs),
-    );
+  const answered = calls.filter((call): call is Call & { value: number } => "value" in call);
   return answered.flatMap((call) => {
-    const other = answered.find((each) => each.value !== call.value && !mayBeForgotten(call, each));
-    if (other) return `callers got the values ${call.value} and ${other.value}`;
-    const isBack = forgets.some(
-      ({ startMs, endMs }) =>
-        startMs > (madeMs[call.value as number] as number) && endMs < call.startMs,
+    const { value } = call;
+    const forgetters = calls.filter(({ forgets }) => forgets === "any" || forgets === value);
+    const mayBeForgottenBefore = (other: Call): boolean =>
+      forgetters.some(({ startMs, endMs }) => startMs <= other.endMs && endMs >= call.startMs);
+    const other = answered.find((each) => each.value > value && !mayBeForgottenBefore(each));
+    if (other) return `callers got the values ${value} and ${other.value}`;
+    const isBack = forgetters.some(
+      ({ startMs, endMs }) => startMs > (madeMs[value] as number) && endMs <= call.startMs,
     );
-    return isBack ? `the forgotten value ${call.value} came back` : [];
+    return isBack ? `the forgotten value ${value} came back` : [];
   });
 }

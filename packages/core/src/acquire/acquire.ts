@@ -1,4 +1,5 @@
-import { ResourceHeldError } from "../base/errors.ts";
+import type { ResourceHeldError } from "../base/errors.ts";
+import type { RedlockEvents } from "../base/events.ts";
 import type { Settings } from "../base/settings.ts";
 import { decideVerdict } from "../base/tally.ts";
 import { remainingMs } from "../base/validity.ts";
@@ -8,19 +9,34 @@ import type { Primitive } from "../quorum/primitive.ts";
 import { readClocks } from "../runtime/clock.ts";
 import { splitVoteDelayMs } from "../waiting/backoff.ts";
 import { attempt } from "./attempt.ts";
-import { Call, type WaitPolicy } from "./call.ts";
+import { Call, type LookupPolicy, type WaitPolicy } from "./call.ts";
 import type { Engine } from "./engine.ts";
 import { createRefusal, type FailedAttempt, throwIfUnsupported } from "./failed-attempt.ts";
 import { createLocalRefusal, waitInQueue } from "./wait-in-queue.ts";
 import { Waiter } from "./waiter.ts";
 
-/** Waits for its turn in this process, and attempts until it gets a lease or its time has passed. */
+/**
+ * Waits for its turn in this process, and attempts until it gets a lease or its time has passed. A call of `once` resolves
+ * with undefined if it finds a result first.
+ */
+export function acquire(
+  engine: Engine,
+  primitive: Primitive,
+  settings: Settings,
+  policy: LookupPolicy,
+): Promise<LeaseState | undefined>;
+export function acquire(
+  engine: Engine,
+  primitive: Primitive,
+  settings: Settings,
+  policy?: WaitPolicy,
+): Promise<LeaseState>;
 export async function acquire(
   engine: Engine,
   primitive: Primitive,
   settings: Settings,
-  policy: WaitPolicy = {},
-): Promise<LeaseState> {
+  policy: Partial<LookupPolicy> = {},
+): Promise<LeaseState | undefined> {
   const call = new Call(engine, primitive, settings, policy);
   const { entry, wait } = call;
   // Most calls need none.
@@ -30,13 +46,14 @@ export async function acquire(
     for (;;) {
       if (!policy.isTry && engine.queue.begin(entry, wait.leftMs() === 0)) await waitInQueue(call);
       wait.throwIfStopped();
+      if (policy.hasResult?.()) return leaveQueue(call);
       const streak = entry.inheritance?.grant.streak;
       const inherited = inherit(call);
       const result = inherited ?? (await attempt(call, streak));
       if (result instanceof LeaseState)
         return succeed(call, result, call.failures + (inherited ? 0 : 1));
       const abandoned = result.abandoned && call.previous?.abandoned;
-      if (call.learn(result)) continue;
+      if (call.learn(result) || policy.hasResult?.()) continue;
       throwIfUnsupported(result, entry);
       const competes = engine.queue.fail(entry, createRefusal.bind(undefined, result));
       if (wait.leftMs() === 0) throw createRefusal(result, primitive.resources);
@@ -45,7 +62,8 @@ export async function acquire(
       else if (competes) await waiter.pause(result);
     }
   } catch (error) {
-    giveUp(call, error);
+    leaveQueue(call);
+    reportRefusal(call, error);
     throw error;
   } finally {
     waiter?.end();
@@ -111,27 +129,37 @@ async function pauseAfterSplitVote(
   );
 }
 
-function succeed({ engine, wait }: Call, lease: LeaseState, attempts: number): LeaseState {
+function succeed({ engine, wait, policy }: Call, lease: LeaseState, attempts: number): LeaseState {
   const { events } = engine.nodeGroup;
-  if (events.isHeard("acquired"))
-    events.emit("acquired", { resources: lease.resources, attempts, waitedMs: wait.waitedMs() });
+  if (events.isHeard("acquired")) {
+    const event = { resources: lease.resources, attempts, waitedMs: wait.waitedMs() };
+    events.emit("acquired", policy.hasResult?.() ? { ...event, isHit: true } : event);
+  }
   return lease;
 }
 
-/** Ends a call without a lease. */
-function giveUp({ engine, entry, wait, policy }: Call, error: unknown): void {
+/** Takes a call that ends without a lease out of the queue. */
+function leaveQueue({ engine, entry }: Call): undefined {
   // The previous holder may have handed its keys over just when the caller stopped waiting.
   const { grant, hasKeys } = engine.queue.takeInheritance(entry) ?? {};
   if (hasKeys) grant?.claim.release({ publishes: entry.settings.wakeUp });
   engine.queue.leave(entry);
+}
+
+function reportRefusal({ engine, entry, wait, policy }: Call, error: unknown): void {
+  const refusal = describeRefusal(error, entry.settings);
+  if (policy.hasResult || (policy.isCandidate && refusal.code === "RESOURCE_HELD")) return;
+  const { resources } = entry.primitive;
+  engine.nodeGroup.events.emit("refused", { resources, waitedMs: wait.waitedMs(), ...refusal });
+}
+
+/** What the event `refused` says about the error of a call. */
+export function describeRefusal(
+  error: unknown,
+  { signal }: Settings,
+): Pick<RedlockEvents["refused"], "code" | "owner"> {
   // The reason of an abort can be anything, also an error of another lease.
-  const refusal =
-    error === entry.settings.signal?.reason ? undefined : (error as ResourceHeldError);
-  if (policy.isCandidate && refusal instanceof ResourceHeldError) return;
-  engine.nodeGroup.events.emit("refused", {
-    resources: entry.primitive.resources,
-    code: refusal ? (refusal.code ?? "QUORUM_UNREACHABLE") : "ABORTED",
-    waitedMs: wait.waitedMs(),
-    owner: refusal?.owner,
-  });
+  if (error === signal?.reason) return { code: "ABORTED", owner: undefined };
+  const { code, owner } = error as Partial<ResourceHeldError>;
+  return { code: code ?? "QUORUM_UNREACHABLE", owner };
 }

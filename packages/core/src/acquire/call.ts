@@ -16,6 +16,12 @@ export interface WaitPolicy {
   readonly holderDelay?: HolderDelay;
 }
 
+/** How a call of `once` waits. It needs no lock if it finds a result, and emits `refused` itself. */
+export interface LookupPolicy extends WaitPolicy {
+  /** Whether the call has found a result by now. */
+  readonly hasResult: () => boolean;
+}
+
 /**
  * Replaces the usual delay `delayMs` while somebody holds the lock.
  *
@@ -26,7 +32,7 @@ export type HolderDelay = (delayMs: number, holder: Holder, uniform: number) => 
 /** A call that acquires a lock, and what it has learned from its attempts. */
 export class Call {
   readonly engine: Engine;
-  readonly policy: WaitPolicy;
+  readonly policy: Partial<LookupPolicy>;
   readonly entry: QueueEntry;
   readonly wait: CancellableWait;
   /** Undefined if it has nothing to do with the line of waiters. */

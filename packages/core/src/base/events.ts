@@ -21,6 +21,8 @@ export interface RedlockEvents {
     readonly waitedMs: number;
     /** 0 if the lock was taken over from another task of this process. */
     readonly attempts: number;
+    /** True if a call of `once` has found a result while it took the lock. It does not run its work. */
+    readonly isHit?: boolean;
   };
   /**
    * A call ended without a lease. `tryAcquire` and `tryUsing` emit it, too. A candidate of an election that keeps
@@ -37,6 +39,8 @@ export interface RedlockEvents {
     readonly waitedMs: number;
     /** The holder's `owner` label, if known. */
     readonly owner: string | undefined;
+    /** True if a call of `once` has found a result, and needs no lock. This is no failure, whatever `code` says. */
+    readonly isHit?: boolean;
   };
   /** A lease was extended. */
   extended: {

@@ -208,9 +208,9 @@ export class LeaseState implements ExtendedLease {
     });
     const outcome = RELEASE_OUTCOMES[(await broadcast?.until(majorityAnswer)) ?? "yes"];
     if (leftMs === UNKNOWN && broadcast) await grant.claim.keyStates.untilKept(broadcast);
-    // Only locks with several holders can have a waiter here that asks the nodes.
-    const { capacity, channels } = this.#entry.primitive;
-    if (capacity > 1) this.#host.subscriptions.notifyLocally(channels[0] as string);
+    // The local waiters of other locks are all in the queue, and listen to no channel.
+    const { capacity, wakesAll, channels } = this.#entry.primitive;
+    if (capacity > 1 || wakesAll) this.#host.subscriptions.notifyLocally(channels[0] as string);
     const votesByNode = broadcast?.votesByNode ?? [];
     const votes = receivedVotes(votesByNode);
     if (leftMs === UNKNOWN && !grant.claim.keyStates.haveKept(votesByNode)) {

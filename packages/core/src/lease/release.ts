@@ -49,7 +49,7 @@ export function passOn(queue: LocalQueue, lease: EndedLease): Broadcast | undefi
   const isFree = !heir && !keepMs;
   const broadcast = claim.release({
     keepMs,
-    publishes: isFree && wakeUp,
+    publishes: wakeUp && (isFree || entry.primitive.wakesAll === true),
     wrap: isFree ? place?.release(takenForMs, !!next) : undefined,
   });
   const leave = (): void =>

@@ -7,21 +7,35 @@ export interface Payload {
   readonly value?: unknown;
 }
 
+const JSON_TYPES = "plain objects, arrays, strings, finite numbers, booleans, null or undefined";
+
 /** @throws Error that says what is wrong, and shows nothing of the value. */
 export function encodePayload(payload: Payload): string {
-  let text: string;
-  try {
-    text = JSON.stringify(payload, refuseLosses);
-  } catch {
-    throw new TypeError(
-      "it is not JSON: return plain objects, arrays, strings, finite numbers, booleans, null or undefined",
-    );
-  }
+  const text = stringify(payload, `it is not JSON: return ${JSON_TYPES}`);
   const { length } = new TextEncoder().encode(text);
   if (length <= MAX_BYTES) return text;
   throw new RangeError(
     `it has ${length} bytes, and may have ${MAX_BYTES}: store it elsewhere, and return its address`,
   );
+}
+
+/**
+ * Returns a function that tests whether a stored payload has the same JSON as `value`. A tombstone has no value.
+ *
+ * @throws TypeError if `value` is not JSON.
+ */
+export function matchValue(value: unknown): (payload: string) => boolean {
+  const text = stringify({ value }, `value must be what once has returned: ${JSON_TYPES}`);
+  return (payload) =>
+    payload !== "" && JSON.stringify({ value: decodePayload(payload).value }) === text;
+}
+
+function stringify(payload: Payload, errorMessage: string): string {
+  try {
+    return JSON.stringify(payload, refuseLosses);
+  } catch {
+    throw new TypeError(errorMessage);
+  }
 }
 
 /** JSON would drop functions, and turn NaN into null and a Map or a Response into `{}`. */

@@ -31,6 +31,11 @@ export class Records {
     return this.#all.find((record) => this.isResult(record) && this.isOnMajority(record.token));
   }
 
+  /** Whether any node has shown a result, even one that a newer record overrules. */
+  get hasAnyResult(): boolean {
+    return this.#all.some((record) => this.isResult(record));
+  }
+
   /** When the last of their keys expires. */
   get goneMs(): number {
     return Math.max(...this.#all.map(({ goneMs }) => goneMs));

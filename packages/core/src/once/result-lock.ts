@@ -1,7 +1,7 @@
 import { acquire } from "../acquire/acquire.ts";
+import type { LookupPolicy } from "../acquire/call.ts";
 import type { Engine } from "../acquire/engine.ts";
-import { UNRELEASED_KEY } from "../acquire/failed-attempt.ts";
-import { QuorumUnreachableError, ResourceHeldError } from "../base/errors.ts";
+import { QuorumUnreachableError } from "../base/errors.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { parseVote, type Vote } from "../base/vote.ts";
@@ -51,27 +51,19 @@ export class ResultLock {
     return acquire(this.#engine, this.#primitive(false), settings);
   }
 
-  /** Waits for the lock, or resolves with undefined if a majority agrees on a result, or may soon. */
-  async acquireUnlessAgreed(settings: Settings): Promise<LeaseState | undefined> {
-    const waiting = this.#waitingPrimitive(!this.records.isResult(this.records.newest));
+  /**
+   * Waits for the lock, or resolves with undefined as soon as the policy has a result.
+   *
+   * @param onAsk - Called before each command that reads a record.
+   */
+  acquireUnlessFound(
+    settings: Settings,
+    policy: LookupPolicy,
+    onAsk: () => void,
+  ): Promise<LeaseState | undefined> {
+    const primitive = this.#lookupPrimitive(onAsk);
     const retryDelayMs = Math.min(settings.retryDelayMs, TAIL_MS / MAX_GROWTH / 4);
-    try {
-      return await acquire(this.#engine, waiting, { ...settings, retryDelayMs });
-    } catch (error) {
-      const isTaken = error instanceof ResourceHeldError || Object(error).cause === UNRELEASED_KEY;
-      if (!isTaken) throw error;
-      if (this.records.agreed || this.records.isResult(this.records.newest)) return undefined;
-      throw error;
-    }
-  }
-
-  /** Lets the other calls of this process ask the nodes now, all at once. */
-  wakeOthers(): void {
-    this.#engine.queue.admitAll(this.#queue);
-  }
-
-  get #queue(): string {
-    return `${this.#mutex.key}\0results`;
+    return acquire(this.#engine, primitive, { ...settings, retryDelayMs }, policy);
   }
 
   /** Lets the release of the lease store a record. Returns its token. */
@@ -99,19 +91,25 @@ export class ResultLock {
     });
   }
 
-  /** @param yields - Whether nodes that have a result grant nothing, which saves the undo. */
-  #waitingPrimitive(yields: boolean): Primitive {
+  /**
+   * At first, nodes that have a result grant nothing, which saves the undo. If the call goes on although it has seen a
+   * result, only a minority has that. It has to be stored again or overruled, and that takes the lock.
+   */
+  #lookupPrimitive(onAsk: () => void): Primitive {
+    const yields = !this.records.hasAnyResult;
+    const primitive = this.#primitive(yields);
     return {
-      ...this.#primitive(yields),
-      // The calls of a process wait together, as readers do.
-      queues: [this.#queue],
-      capacity: Infinity,
-      retry: () => {
-        if (this.records.agreed) throw new ResourceHeldError(this.resources);
-        // A result on a minority has to be stored again or overruled, under the lock.
-        const isImmediate = yields && this.records.newest !== undefined;
-        return { primitive: this.#waitingPrimitive(yields && !isImmediate), isImmediate };
+      ...primitive,
+      // In one queue, `forget` and a runner that stores again would wait behind all callers, and hits behind them.
+      queues: [`${primitive.key}\0results`],
+      acquire: (...args) => {
+        onAsk();
+        return primitive.acquire(...args);
       },
+      retry: () => ({
+        primitive: this.#lookupPrimitive(onAsk),
+        isImmediate: yields && this.records.hasAnyResult,
+      }),
     };
   }
 
@@ -121,6 +119,7 @@ export class ResultLock {
       ...mutex,
       // All waiters get the same result, so they need no order.
       lines: [],
+      wakesAll: true,
       label: "once",
       acquire: (node, contents, ms) =>
         this.#withRecord(node, mutex.acquire(node, contents, ms), yields),

@@ -34,6 +34,8 @@ export interface Primitive {
   readonly label?: string;
   /** Whether its release ignores the token. A late one would undo the next attempt, so it is sent once, and at once. */
   readonly ignoresToken?: boolean;
+  /** Whether each release concerns all waiters, so that they are told of it even if this process goes on with the lock. */
+  readonly wakesAll?: boolean;
   /** After which part of the TTL it is extended automatically, instead of a third. */
   readonly extendAt?: number;
 
@@ -50,7 +52,7 @@ export interface Primitive {
 
   /** If nodes choose among several keys: the lock on one `choice` of their votes. */
   narrow?(choice: number): Primitive;
-  /** What to ask for after an attempt has failed, and whether that continues the same attempt. Throwing ends the call. */
+  /** What to ask for after an attempt has failed, and whether that continues the same attempt. */
   retry?(votes: readonly Vote[]): { readonly primitive: Primitive; readonly isImmediate: boolean };
 }
 

@@ -138,13 +138,6 @@ export class LocalQueue {
     }
   }
 
-  /** Lets all calls of a queue compete, as far as there is room. */
-  admitAll(name: string): void {
-    const queue = this.#queues.get(name);
-    if (queue) queue.width = Infinity;
-    this.#admit(name);
-  }
-
   /** Returns what a call has inherited, once. */
   takeInheritance(entry: QueueEntry): Inheritance | undefined {
     const { inheritance } = entry;

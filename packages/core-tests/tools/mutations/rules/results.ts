@@ -47,4 +47,31 @@ export const RESULTS: readonly Mutation[] = [
     anchor: "$newest.token > $firstToken",
     replacement: "false",
   },
+  {
+    // A call accepts the result of another call only from rounds that were sent after it began.
+    name: "fresh rounds for a shared result",
+    world: "once",
+    violates: ["result"],
+    where: "SharedRounds.beganBefore",
+    anchor: "this.#$number <= $rounds.$begun",
+    replacement: "true",
+  },
+  {
+    // `forget` with a value leaves every other value alone.
+    name: "the condition of forget",
+    world: "once",
+    violates: ["result"],
+    where: "proposeIfMatching",
+    anchor: "$matches($newest.payload)",
+    replacement: "true",
+  },
+  {
+    // `forget` with a value stores a newer record again if only a minority has it.
+    name: "writing a record back in forget",
+    world: "once",
+    violates: ["result"],
+    where: "proposeIfMatching",
+    anchor: "$lock.$records.$isOnMajority($newest.token)",
+    replacement: "true",
+  },
 ];

@@ -1,0 +1,73 @@
+import type { Redlock } from "../api/redlock.ts";
+import type { CallOptions } from "../base/options.ts";
+import type { LeaseState } from "../lease/lease-state.ts";
+import { openCall, ROUNDS, retrySettings } from "./once-call.ts";
+import { matchValue } from "./payload.ts";
+import type { ResultLock } from "./result-lock.ts";
+
+/** A tombstone outlives the result that it hides by this time, so that a node that was away cannot bring that back. */
+const TOMBSTONE_MS = 86_400_000;
+
+/** Options of {@link forget}. */
+export interface ForgetOptions extends CallOptions {
+  /**
+   * Forgets the result only if it has the same JSON as this value. A newer result stays, so one run of the work serves
+   * all callers that have found the old value useless. `{ value: undefined }` is a condition, too.
+   *
+   * @defaultValue no such property: forgets any result
+   */
+  readonly value?: unknown;
+}
+
+/**
+ * Forgets the result of `once`, so that the next caller runs the work. Waits for work that is running. With the option
+ * `value`, forgets only that value.
+ *
+ * @throws everything that {@link Redlock.acquire} throws. The result may then be forgotten or not.
+ * @throws TypeError if `value` is not JSON, before anything is sent.
+ * @example
+ * ```ts
+ * import { forget, type Redlock } from "@redlatch/core";
+ *
+ * declare const redlock: Redlock;
+ * declare const revokedToken: string;
+ * await forget(redlock, "token", { value: revokedToken });
+ * ```
+ */
+export async function forget(
+  redlock: Redlock,
+  key: string,
+  options?: ForgetOptions,
+): Promise<void> {
+  const { value, ...callOptions } = { ...options };
+  const call = openCall(redlock, key, callOptions);
+  const matches = "value" in Object(options) ? matchValue(value) : undefined;
+  const { lock, settings } = call;
+  for (let round = 0; round < ROUNDS; round++) {
+    const lease = await lock.acquire(round === 0 ? settings : retrySettings(call));
+    const token = matches ? proposeIfMatching(lock, lease, matches) : proposeTombstone(lock, lease);
+    await lease.release();
+    if (token === undefined || lock.records.isOnMajority(token)) return;
+  }
+  throw lock.createStoreError();
+}
+
+function proposeTombstone(lock: ResultLock, lease: LeaseState): number {
+  const { nowMs, records } = lock;
+  const resultLeftMs = Math.max(0, (records.newest?.untilMs ?? 0) - nowMs);
+  return lock.propose(lease, "", nowMs, resultLeftMs + TOMBSTONE_MS);
+}
+
+/** Returns the token of the record that the release has to store, if it has to store one. */
+function proposeIfMatching(
+  lock: ResultLock,
+  lease: LeaseState,
+  matches: (payload: string) => boolean,
+): number | undefined {
+  const { newest } = lock.records;
+  if (!newest) return undefined;
+  if (matches(newest.payload)) return proposeTombstone(lock, lease);
+  if (lock.records.isOnMajority(newest.token)) return undefined;
+  // The other nodes may still have the value, and a majority of them would give it out again.
+  return lock.propose(lease, newest.payload, newest.untilMs);
+}
