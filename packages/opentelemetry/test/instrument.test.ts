@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { SpanStatusCode, trace } from "@opentelemetry/api";
-import { ReadWriteLock, Redlock, Semaphore } from "@redlatch/core";
+import { once, ReadWriteLock, Redlock, Semaphore } from "@redlatch/core";
 import { type MemoryNode, memoryNode } from "@redlatch/testing";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { type InstrumentOptions, instrument } from "../src/index.ts";
@@ -46,6 +46,20 @@ it("an acquisition and its hold are measured in seconds, and counted while they 
   expect(await telemetry.sum("redlatch.hold.duration")).toBeGreaterThan(0.045);
   expect(await telemetry.sum("redlatch.hold.duration")).toBeLessThan(5);
   expect(await telemetry.sum("redlatch.acquire.duration")).toBeLessThan(5);
+});
+
+it("the hits, runs and timeouts of once have different outcomes", async () => {
+  const redlock = createInstrumented();
+  const call = (waitMs: number) =>
+    once(redlock, "a", { keepMs: 60_000, waitMs }, () => sleep(50)).catch(() => {});
+  await Promise.all([10_000, 0, 10_000, 10_000].map(call));
+  await call(0);
+  expect(await telemetry.values("redlatch.acquire.duration")).toEqual({
+    "outcome=acquired": 1,
+    "outcome=held": 1,
+    "outcome=hit": 3,
+  });
+  expect(await telemetry.values("redlatch.waiting")).toEqual({ "": 0 });
 });
 
 it("each way in which a call ends without a lock has an outcome of its own", async () => {

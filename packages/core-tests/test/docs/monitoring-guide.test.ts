@@ -1,4 +1,4 @@
-import { ReadWriteLock, Redlock } from "@redlatch/core";
+import { once, ReadWriteLock, Redlock } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
 import { register } from "prom-client";
 import { expect, it } from "vitest";
@@ -49,5 +49,10 @@ it("the recipe for prom-client measures waiting, holds, losses, refusals and fai
   expect(await readValue(held, { outcome: "released" })).toBe(1);
   expect(await readValue(held, { outcome: "handed_over" })).toBe(1);
   expect(await readValue(held, { outcome: "lost" })).toBe(1);
+  for (const _ of ["a run", "a hit", "a hit"])
+    await once(redlock, "c", { keepMs: 60_000 }, () => 1);
+  expect(await readValue(acquired, { outcome: "acquired" })).toBe(4);
+  expect(await readValue(acquired, { outcome: "hit" })).toBe(2);
+  expect(await readValue(acquired, { outcome: "held" })).toBe(1);
   await redlock.close();
 });

@@ -1,0 +1,129 @@
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { once, Redlock } from "@redlatch/core";
+import { ioredisNode } from "@redlatch/ioredis";
+import { startServers } from "@redlatch/test-servers";
+import { Redis } from "ioredis";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { Deployment } from "../memory/deployment.ts";
+import { runBlock } from "./run-block.ts";
+
+const GUIDE = "docs/once.md";
+
+/** Four processes on three servers, and a function that makes ten calls in each. */
+function setUp() {
+  const deployment = new Deployment(3);
+  const redlocks = [1, 2, 3, 4].map(() => deployment.redlock());
+  const callEverywhere = <Value>(call: (redlock: Redlock) => Promise<Value>) =>
+    deployment.run(
+      Promise.all(redlocks.flatMap((redlock) => Array.from({ length: 10 }, () => call(redlock)))),
+    );
+  return { deployment, redlocks, callEverywhere };
+}
+
+it("the recipe for a token refreshes it once before it expires, and once when it is revoked", async () => {
+  const { createClient } = await runBlock<{
+    createClient(redlock: Redlock, fetchToken: () => unknown): (url: string) => Promise<Response>;
+  }>(GUIDE, "token.ts");
+  const { deployment, callEverywhere } = setUp();
+  let [validToken, refreshes] = ["", 0];
+  const fetchToken = async () => {
+    await deployment.sleep(100);
+    validToken = `token-${++refreshes}`;
+    return { text: validToken, expiresIn: 60 };
+  };
+  vi.stubGlobal("fetch", async (_: string, init: { headers: { authorization: string } }) => {
+    await deployment.sleep(deployment.vary(200));
+    return { status: init.headers.authorization === `Bearer ${validToken}` ? 200 : 401 };
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const expectRefreshes = async (count: number) => {
+    const responses = await callEverywhere((redlock) => createClient(redlock, fetchToken)("/"));
+    expect(new Set(responses.map(({ status }) => status))).toEqual(new Set([200]));
+    expect(refreshes).toBe(count);
+  };
+  await expectRefreshes(1);
+  await deployment.clock.advance(50_000);
+  await expectRefreshes(1);
+  await deployment.clock.advance(5_000);
+  await expectRefreshes(2);
+  validToken = "revoked";
+  await expectRefreshes(3);
+});
+
+it("the recipe for a cache shares a failure for a second, and a price for a minute", async () => {
+  const { getPrice } = await runBlock<{
+    getPrice(redlock: Redlock, id: string, load: () => Promise<number>): Promise<number>;
+  }>(GUIDE, "cache.ts");
+  const { deployment, callEverywhere } = setUp();
+  let loads = 0;
+  const load = async () => {
+    await deployment.sleep(50);
+    if (++loads === 1) throw new Error("503");
+    return loads;
+  };
+  const ask = async () =>
+    new Set(await callEverywhere((redlock) => getPrice(redlock, "7", load).catch(String)));
+  expect(await ask()).toEqual(new Set(["Error: no price for 7: Error: 503"]));
+  for (const [afterMs, price] of [
+    [1_000, 2],
+    [55_000, 2],
+    [5_000, 3],
+  ] as const) {
+    await deployment.clock.advance(afterMs);
+    expect(await ask()).toEqual(new Set([price]));
+  }
+});
+
+it("the recipe for a webhook charges each order once, and confirms a charge that could not be stored", async () => {
+  const { handleOrder } = await runBlock<{
+    handleOrder(redlock: Redlock, order: object, charge: () => Promise<string>): Promise<Response>;
+  }>(GUIDE, "webhook.ts");
+  const { deployment, redlocks, callEverywhere } = setUp();
+  let charges = 0;
+  const charge = () => deployment.sleep(100).then(() => `receipt-${++charges}`);
+  const deliver = (order: object, work = charge) =>
+    deployment.run(handleOrder(redlocks[0]!, order, work));
+
+  const order = { id: "7", cents: 1_200 };
+  for (const response of await callEverywhere((redlock) => handleOrder(redlock, order, charge)))
+    expect(await response.json()).toEqual({ receipt: "receipt-1" });
+  expect((await deliver({ ...order, cents: 1 })).status).toBe(422);
+
+  const response = await deliver({ id: "8", cents: 1 }, () => {
+    for (const server of deployment.servers) server.kill();
+    return charge();
+  });
+  expect(await response.json()).toEqual({ receipt: "receipt-2" });
+});
+
+it("a key of once takes about as much memory as the guide says", async () => {
+  const count = 2_000;
+  await using pool = await startServers(1);
+  const server = pool.servers[0]!;
+  const client = new Redis(server.url);
+  const redlock = new Redlock([ioredisNode(client)], { nodeTimeoutMs: 5_000 });
+  const keys = Array.from({ length: count }, () => `order:${crypto.randomUUID()}`);
+  for (let start = 0; start < count; start += 100) {
+    const batch = keys.slice(start, start + 100);
+    await Promise.all(batch.map((key) => once(redlock, key, { keepMs: 600_000 }, () => 1)));
+  }
+  await redlock.close();
+  client.disconnect();
+
+  const readBytes = async () => {
+    // The server frees connections and shrinks its tables in the background.
+    await sleep(300);
+    return Number(/used_memory:(\d+)/.exec(String(await server.command("INFO", "memory")))![1]);
+  };
+  const guide = readFileSync(new URL(`../../../../${GUIDE}`, import.meta.url), "utf8");
+  for (const entry of ["result", "fence"]) {
+    const before = await readBytes();
+    const names = (await server.command("KEYS", `${entry}-*`)) as string[];
+    expect(await server.command("DEL", ...names)).toBe(count);
+    const measured = (before - (await readBytes())) / count;
+    const stated = Number(new RegExp(`the ${entry} +\\| about (\\d+) bytes`).exec(guide)?.[1]);
+    expect(measured / stated, `${entry}: ${measured} bytes`).toBeGreaterThan(0.5);
+    expect(measured / stated, `${entry}: ${measured} bytes`).toBeLessThan(1.5);
+  }
+});
