@@ -11,7 +11,7 @@ export function addNodeOptions(command: Command): Command {
     )
     .option(
       "--nodes-file <file>",
-      "a file with the addresses of the Redis servers",
+      "a file with the addresses of the Redis servers, at most 4 MiB",
       onlyOnce("--nodes-file"),
     )
     .option("--tls", "use TLS for all servers, as with rediss:// or any of the next options")

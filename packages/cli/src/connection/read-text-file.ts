@@ -1,11 +1,19 @@
-import { readFileSync } from "node:fs";
+import { closeSync, openSync, readSync } from "node:fs";
 import { UsageError } from "../errors/usage-error.ts";
 
-/** Reads the file of an option, in UTF-8 or UTF-16. */
+/** Far more than a list of servers needs. The bundle of all public CAs has about 0.2 MiB. */
+const LARGEST_MIB = 4;
+const LARGEST_BYTES = LARGEST_MIB * 1_024 * 1_024;
+
+/**
+ * Reads the file of an option, in UTF-8 or UTF-16.
+ *
+ * @throws UsageError if it cannot be read, or is too large.
+ */
 export function readTextFile(option: string, file: string): string {
   let bytes: Buffer;
   try {
-    bytes = readFileSync(file);
+    bytes = readBeginning(file, LARGEST_BYTES + 1);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     // It may be what the file should contain.
@@ -14,6 +22,10 @@ export function readTextFile(option: string, file: string): string {
       `${option}: ${maybeSecret ? `${code}: it takes the name of a file` : message}`,
     );
   }
+  if (bytes.length > LARGEST_BYTES)
+    throw new UsageError(
+      `${option}: ${file} is larger than the limit of ${LARGEST_MIB} MiB: check that it is the right file`,
+    );
   const [first, second] = bytes;
   const encoding =
     first === 0xfe || first === 0
@@ -22,4 +34,21 @@ export function readTextFile(option: string, file: string): string {
         ? "utf-16le"
         : "utf-8";
   return new TextDecoder(encoding).decode(bytes);
+}
+
+/** Reads up to `limit` bytes. The size of a pipe or a device is not known before. */
+function readBeginning(file: string, limit: number): Buffer {
+  const descriptor = openSync(file, "r");
+  try {
+    const buffer = Buffer.allocUnsafe(limit);
+    let length = 0;
+    while (length < limit) {
+      const count = readSync(descriptor, buffer, length, limit - length, null);
+      if (count === 0) break;
+      length += count;
+    }
+    return buffer.subarray(0, length);
+  } finally {
+    closeSync(descriptor);
+  }
 }
