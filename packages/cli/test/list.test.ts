@@ -40,12 +40,16 @@ it("list shows each kind of lock, merged over the servers", async () => {
   ]);
 });
 
-it.each([["data"], ["api", "--permits=1"]])("list counts the waiters of %s", async (...args) => {
+it.each([
+  ["data", "data"],
+  ["api", "api", "--permits=1"],
+  ["{api}#0", "api", "--permits=1"],
+])("list counts the waiters of %s", async (pattern, ...args) => {
   const { child, closed } = startRedlatch(
     ["run", "-w", "1m", ...args, "--", "true"],
     locks.environment,
   );
-  await expect.poll(() => listJson(args[0]!)).toMatchObject({ locks: [{ waiters: 1 }] });
+  await expect.poll(() => listJson(pattern!)).toMatchObject({ locks: [{ waiters: 1 }] });
   child.kill();
   await closed;
 });

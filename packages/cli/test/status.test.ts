@@ -80,6 +80,50 @@ it("status says who holds which permit of a semaphore", async () => {
   await Promise.all([alice.release(), bob.release()]);
 });
 
+it("status and watch count the waiters of a semaphore, whatever number of permits they have", async () => {
+  const full = new Semaphore(locks.redlock, "full", 2);
+  const leases = [await full.acquire({ ttlMs: 90_000 }), await full.acquire({ ttlMs: 90_000 })];
+  const waiters = ["1", "2"].map((permits) =>
+    startRedlatch(
+      ["run", "-w", "1m", "--permits", permits, "full", "--", "true"],
+      locks.environment,
+    ),
+  );
+  const nodes = locks.environment["REDLATCH_NODES"]!;
+  const print = async (...args: string[]) => (await runRedlatch(nodes, "status", ...args)).stdout;
+  await expect.poll(() => print("full", "--json")).toContain('"waiters":2');
+  const watch = startRedlatch(["watch", "--json", "full"], locks.environment);
+  for (const text of await Promise.all([print("full"), print("{full}#1")]))
+    expect(text).toContain("\n  2 waiting\n");
+  expect(await watch.hears(/"waiters":(\d+)/)).toBe("2");
+  watch.child.kill();
+  await Promise.all(leases.map((lease) => lease.release()));
+  await Promise.all([watch, ...waiters].map(({ closed }) => closed));
+});
+
+it("status says since when a lock is held that --min-hold keeps", async () => {
+  const nodes = locks.environment["REDLATCH_NODES"]!;
+  const beforeMs = Date.now();
+  await runRedlatch(nodes, "run", "--min-hold", "10m", "cron", "--", "true");
+  const { holder } = JSON.parse((await runRedlatch(nodes, "status", "cron", "--json")).stdout);
+  expect(Date.parse(holder.since)).toBeGreaterThanOrEqual(beforeMs - 1);
+  expect(holder.remainingMs).toBeGreaterThan(500_000);
+  expect(holder.remainingMs).toBeLessThanOrEqual(600_000);
+});
+
+it.concurrent.each([
+  [true, "  since unknown\n"],
+  [false, "  since unknown, because it has no fencing token\n"],
+])(
+  "status is right about the token of a lock that minHoldMs keeps, with fencing %s",
+  async (fencing, line) => {
+    await locks.redlock.using(`kept-${fencing}`, { fencing, minHoldMs: 600_000 }, () => {});
+    const { said, closed } = status(`kept-${fencing}`);
+    await closed;
+    expect(said.stdout).toContain(line);
+  },
+);
+
 it("status names the readers of a read-write lock", async () => {
   const { read } = new ReadWriteLock(locks.redlock, "catalogue");
   const alice = await read.acquire({ owner: "alice", ttlMs: 50_000 });

@@ -37,11 +37,15 @@ interface RunOptions extends SupervisionOptions {
   readonly maxTime?: number;
 }
 
+const SHORTEST_EXTENSION_MS = 10;
+
 const USAGE = "[options] RESOURCE -- COMMAND…";
 
 const DESCRIPTION = `Run a command under a lock, unless somebody else holds it.
 
-The lock is extended while the command runs. If the servers cannot be reached for too long, the command is stopped before anybody else can have the lock: first by SIGTERM, then by SIGKILL.`;
+The lock is extended while the command runs. If the servers cannot be reached for too long, the command is stopped before anybody else can have the lock: first by SIGTERM, then by SIGKILL.
+
+The command's children end with it. Start a daemon with setsid -f, so that it lives on. A process of another user cannot be killed, so the lock is kept until it has ended.`;
 
 const HELP = `
 Exit code:
@@ -122,6 +126,7 @@ async function run(
   const followDeadline = trackDeadline(redlock, options.ttl);
   if (options.verbose) reportFailures(redlock, terminal);
   const work = async (lease: Lease): Promise<number> => {
+    const startMs = performance.now();
     const watch = (stop: (leftMs: number) => void) => watchLease(lease, settings.graceMs, stop);
     const lock = {
       name: resource,
@@ -133,6 +138,7 @@ async function run(
     const variables = { REDLATCH_PERMIT: options.permits ? lease.resources[0] : undefined };
     const exitCode = await runWhileHeld(connection, lock, settings, terminal, variables);
     const minHoldMs = exitCode === 0 ? options.minHold : 0;
+    await coverMinHold(lease, minHoldMs - (performance.now() - startMs));
     if ((await lease.release({ minHoldMs })) !== "expired") return exitCode;
     const what = `the lock on "${resource}" was lost during the command, which ended with ${exitCode}`;
     throw new ExitError(EXIT_CODES.lost, what);
@@ -150,6 +156,16 @@ async function run(
   } finally {
     await close();
   }
+}
+
+/**
+ * Extends the lease over the rest of --min-hold. A release prolongs only the lock, but an extension also its fencing
+ * token, from which `status` reads since when the lock is held.
+ */
+async function coverMinHold(lease: Lease, restMs: number): Promise<void> {
+  if (restMs < SHORTEST_EXTENSION_MS || restMs <= lease.remainingMs()) return;
+  // The release reports a loss, and keeps the lock without this extension, too.
+  await lease.extend(Math.floor(restMs)).catch(() => {});
 }
 
 function chooseLock(

@@ -38,7 +38,8 @@ export function statusText(status: LockStatus, { keyPrefix = "lock:" }: LockSett
   return `${lines.map(printable).join("\n")}\n`;
 }
 
-function holderLines({ verdict, holder, since, permits, readers }: LockStatus): readonly string[] {
+function holderLines(status: LockStatus): readonly string[] {
+  const { verdict, holder, permits, readers } = status;
   if (permits)
     return permits.map(
       ({ resource, verdict, holder = {} }) =>
@@ -47,7 +48,7 @@ function holderLines({ verdict, holder, since, permits, readers }: LockStatus): 
   if (readers?.length) return readers.map((reader) => `  ${holdingText(reader)}`);
   if (verdict !== "held" || !holder) return [];
   return [
-    `  since ${since ? sinceText(since) : "unknown, because it has no fencing token"}`,
+    `  since ${sinceText(status)}`,
     `  ${expiryText(holder)}${holder.remainingMs === undefined ? "" : ", unless it is extended"}`,
     `  ${holder.token ? `token ${holder.token}` : "no token: a key that is no lock"}`,
   ];
@@ -60,8 +61,7 @@ export function statusJson(status: LockStatus, { keyPrefix = "lock:" }: LockSett
     resource,
     keyPrefix,
     verdict,
-    // Those of a semaphore are known only with its size, which `list` finds.
-    waiters: permits ? undefined : status.waiters,
+    waiters: status.waiters,
     holder: holder ? { ...holder, since } : null,
     permits: permits?.map((permit) => ({ resource: permit.resource, holder: permit.holder })),
     readers,
@@ -89,8 +89,10 @@ function holderText({ owner, token }: Holding): string {
 const expiryText = ({ remainingMs }: Holding): string =>
   remainingMs === undefined ? "never expires" : `expires in ${formatDuration(remainingMs)}`;
 
-const sinceText = (since: Date): string =>
-  `${since.toISOString()}, ${formatDuration(Math.max(0, Date.now() - since.getTime()))} ago`;
+function sinceText({ since, lacksFencingToken }: LockStatus): string {
+  if (!since) return lacksFencingToken ? "unknown, because it has no fencing token" : "unknown";
+  return `${since.toISOString()}, ${formatDuration(Math.max(0, Date.now() - since.getTime()))} ago`;
+}
 
 function nodeText(node: NodeInspection): string {
   switch (node.state) {

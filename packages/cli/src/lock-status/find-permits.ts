@@ -1,9 +1,8 @@
 import { type Command, type Inspection, type RedisNode, Semaphore } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { MOST_PERMITS, permitBase } from "./permit-names.ts";
 
-/** The largest number of permits that a semaphore can have. */
-const MOST_PERMITS = 1_000;
 const TIME_LIMIT_MS = 1_000;
 
 /** KEYS: the permits. Reply: the place of the last one that somebody holds, or 0. */
@@ -17,14 +16,11 @@ export async function findPermits(
   { redlock, nodes, settings }: Connection,
   name: string,
 ): Promise<readonly Inspection[]> {
-  const [first] = (await new Semaphore(redlock, name, 1).inspect()).permits as [Inspection];
-  const firstKey = `${settings.keyPrefix ?? "lock:"}${first.resource}`;
-  const keys = Array.from({ length: MOST_PERMITS }, (_, permit) =>
-    firstKey.replace(/0$/, String(permit)),
-  );
+  const base = `${settings.keyPrefix ?? "lock:"}${permitBase(name)}`;
+  const keys = Array.from({ length: MOST_PERMITS }, (_, permit) => `${base}#${permit}`);
   const command: Command = ["EVAL", FIND_LAST, String(keys.length), ...keys];
   const findLast = (node: RedisNode): Promise<number> =>
-    askNode(node, command, firstKey, TIME_LIMIT_MS).then(Number, (error) =>
+    askNode(node, command, `${base}#0`, TIME_LIMIT_MS).then(Number, (error) =>
       /NOPERM/.test(error.message) ? 0 : -1,
     );
   const answers = await Promise.all(nodes.map(findLast));

@@ -1,6 +1,8 @@
-import { type Inspection, ReadWriteLock, type Redlock, Semaphore } from "@redlatch/core";
+import { type Inspection, ReadWriteLock, type Redlock } from "@redlatch/core";
 import type { Connection } from "../connection/connect.ts";
 import { reasonText } from "../errors/reason.ts";
+import { countPermitWaiters } from "./count-permit-waiters.ts";
+import { findSemaphore } from "./permit-names.ts";
 import { READERS_TOKEN } from "./read-status.ts";
 import { scanKeys } from "./scan-keys.ts";
 
@@ -16,8 +18,6 @@ const LINE_KEY = /^(.+):line\{.*\1\}$|:line%(25)?7B/s;
 /** What is stored beside the locks. It is found if the prefix is empty. */
 const OTHER_KEY =
   /^(fence-4b6a|term-0lqh|readers-1bd48|waiting-a5bc8|result-00gd0|node-list|restart-guard):/;
-const PERMIT = /^(.*\{.+\}.*)#\d+$/s;
-const SEMAPHORE_LINE = /^(.+?)#of([1-9]\d{0,2}|1000):line%7B%7D$/s;
 
 export interface ListedLock extends Pick<Inspection, "resource" | "verdict" | "waiters"> {
   readonly kind: "lock" | "permit" | "shared";
@@ -39,16 +39,18 @@ export async function listLocks(
   signal: AbortSignal,
 ): Promise<LockList> {
   const { redlock } = connection;
-  const { names, semaphores, ...search } = await findNames(connection, pattern, limit, signal);
+  const { names, ...search } = await findNames(connection, pattern, limit, signal);
   const waiters = new Map<string | undefined, number>();
-  for (const [name, permits] of semaphores)
-    waiters.set(name, (await new Semaphore(redlock, name, permits).inspect()).waiters);
+  for (const semaphore of new Set(names.flatMap((name) => findSemaphore(name) ?? []))) {
+    signal.throwIfAborted();
+    waiters.set(semaphore, await countPermitWaiters(connection, semaphore));
+  }
   const locks: ListedLock[] = [];
   for (let first = 0; first < names.length; first += BATCH) {
     signal.throwIfAborted();
     const batch = names
       .slice(first, first + BATCH)
-      .map((name) => describe(redlock, name, waiters.get(PERMIT.exec(name)?.[1])));
+      .map((name) => describe(redlock, name, waiters.get(findSemaphore(name))));
     locks.push(...(await Promise.all(batch)).flat());
   }
   return { locks, ...search };
@@ -56,8 +58,6 @@ export async function listLocks(
 
 interface Search extends Omit<LockList, "locks"> {
   readonly names: readonly string[];
-  /** The number of permits of each semaphore that has waiters. */
-  readonly semaphores: ReadonlyMap<string, number>;
 }
 
 async function findNames(
@@ -68,13 +68,11 @@ async function findNames(
 ): Promise<Search> {
   const { keyPrefix: prefix = "lock:" } = settings;
   const matches = createMatcher(pattern);
-  const [names, semaphores] = [new Set<string>(), new Map<string, number>()];
+  const names = new Set<string>();
   const failures: LockList["failures"][number][] = [];
   const endMs = performance.now() + SEARCH_MS;
   let truncated = false;
   const add = (key: string): void => {
-    const [, semaphore, permits] = SEMAPHORE_LINE.exec(key) ?? [];
-    if (semaphore && semaphores.size < limit) semaphores.set(semaphore, Number(permits));
     const isLock = !LINE_KEY.test(prefix + key) && !OTHER_KEY.test(prefix + key);
     if (key && isLock && matches(key)) names.add(key);
   };
@@ -94,7 +92,7 @@ async function findNames(
   });
   await Promise.all(scans);
   signal.throwIfAborted();
-  return { names: [...names].sort().slice(0, limit), semaphores, truncated, failures };
+  return { names: [...names].sort().slice(0, limit), truncated, failures };
 }
 
 /** A permit also matches by the name of its semaphore. */
@@ -105,7 +103,7 @@ function createMatcher(pattern: string): (name: string) => boolean {
     .replace(/\*+/g, ".*");
   const expression = new RegExp(`^${source}$`, "su");
   return (name) => {
-    const base = PERMIT.exec(name)?.[1] ?? name;
+    const base = findSemaphore(name) ?? name;
     return [name, base, base.replace(/^\{(.*)\}$/s, "$1")].some((each) => expression.test(each));
   };
 }
@@ -121,7 +119,11 @@ async function describe(
   const lock = { resource, verdict, waiters: waiters + permitWaiters };
   if (holder?.token !== READERS_TOKEN)
     return [
-      { ...lock, kind: PERMIT.test(resource) ? "permit" : "lock", holders: holder ? [holder] : [] },
+      {
+        ...lock,
+        kind: findSemaphore(resource) ? "permit" : "lock",
+        holders: holder ? [holder] : [],
+      },
     ];
   const { readers } = await new ReadWriteLock(redlock, resource).inspect();
   return [{ ...lock, kind: "shared", holders: readers }];

@@ -7,13 +7,17 @@ import {
 } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { countPermitWaiters } from "./count-permit-waiters.ts";
 import { fenceKey } from "./fence-key.ts";
 import { findPermits } from "./find-permits.ts";
+import { findSemaphore } from "./permit-names.ts";
 
 /** Who holds a lock, and what each server says about it. */
 export interface LockStatus extends Inspection {
   /** When the holder got the lock, if the lock has fencing tokens. */
   readonly since?: Date | undefined;
+  /** Whether the servers have answered that they have no fencing token. `since` can also be unknown for other reasons. */
+  readonly lacksFencingToken?: boolean;
   /** The permits that are or may be held, if there are any. Then this is a semaphore. */
   readonly permits?: readonly Inspection[];
   /** The readers, if this is a read-write lock that is read. */
@@ -28,18 +32,36 @@ const DAY_MS = 86_400_000;
 /** The lock's key and its fencing token may have been set at different moments. */
 const TOLERANCE_MS = 1_000;
 const TIME_LIMIT_MS = 1_000;
+/** What PTTL replies for a key that does not exist. */
+const NO_KEY = -2;
 
 /** Asks all servers. Does not reject if they fail. */
 export async function readStatus(connection: Connection, resource: string): Promise<LockStatus> {
+  // Those who wait for a semaphore also wait for each of its permits.
+  const semaphore = findSemaphore(resource);
+  const [status, permitWaiters] = await Promise.all([
+    readHolders(connection, resource),
+    semaphore ? countPermitWaiters(connection, semaphore) : 0,
+  ]);
+  return { ...status, waiters: status.waiters + permitWaiters };
+}
+
+async function readHolders(connection: Connection, resource: string): Promise<LockStatus> {
   const askedMs = performance.now();
   const inspection = await connection.redlock.inspect(resource);
   if (inspection.verdict === "free") {
-    const permits = await findPermits(connection, resource);
+    const [permits, permitWaiters] = await Promise.all([
+      findPermits(connection, resource),
+      countPermitWaiters(connection, resource),
+    ]);
+    const waiters = inspection.waiters + permitWaiters;
     const { verdict } =
       permits.find((permit) => permit.verdict === "held") ?? permits[0] ?? inspection;
     // Servers that have failed meanwhile leave every permit open, which does not make it a semaphore.
     if (verdict === "unreachable") return { ...inspection, verdict };
-    return permits.length > 0 ? { ...inspection, verdict, permits } : inspection;
+    return permits.length > 0
+      ? { ...inspection, verdict, waiters, permits }
+      : { ...inspection, waiters };
   }
   if (inspection.verdict !== "held") return inspection;
   if (inspection.holder?.token === READERS_TOKEN)
@@ -48,13 +70,15 @@ export async function readStatus(connection: Connection, resource: string): Prom
   const tokens = await Promise.all(
     inspection.nodes.map((node, index) => readToken(connection, lockKey, node, index, askedMs)),
   );
-  const token = Math.max(...tokens);
+  const token = Math.max(...tokens.filter((each) => typeof each === "number"));
   // A fencing token is the time of its creation in microseconds.
-  return { ...inspection, since: token > 0 ? new Date(token / 1_000) : undefined };
+  if (token > 0) return { ...inspection, since: new Date(token / 1_000) };
+  const absent = tokens.filter((each) => each === "none").length;
+  return { ...inspection, lacksFencingToken: absent > tokens.length / 2 };
 }
 
 /**
- * Reads the holder's fencing token from one server. Returns 0 if it is not there or cannot be read.
+ * Reads the holder's fencing token from one server. It is unknown if it cannot be read, or may be an earlier holder's.
  *
  * @param askedMs - When the server was asked for the lock.
  */
@@ -64,18 +88,20 @@ async function readToken(
   lock: NodeInspection,
   index: number,
   askedMs: number,
-): Promise<number> {
-  if (lock.state !== "held" || lock.remainingMs === undefined) return 0;
+): Promise<number | "none" | "unknown"> {
+  if (lock.state !== "held") return "unknown";
   const node = nodes[index] as RedisNode;
   const key = fenceKey(lockKey, node);
   const ask = (command: "GET" | "PTTL") => askNode(node, [command, key], key, TIME_LIMIT_MS);
   try {
     const [token, leftMs] = await Promise.all([ask("GET"), ask("PTTL")]);
-    // If this holder has no fencing token, an earlier one's may be left, which expires earlier.
+    if (Number(leftMs) === NO_KEY) return "none";
+    // An earlier holder's token expires earlier. But so does this holder's, if `minHoldMs` has prolonged only the lock.
     const passedMs = performance.now() - askedMs;
-    const isHolders = Number(leftMs) + passedMs >= lock.remainingMs + DAY_MS - TOLERANCE_MS;
-    return isHolders ? Number(token) : 0;
+    const { remainingMs = Infinity } = lock;
+    const isHolders = Number(leftMs) + passedMs >= remainingMs + DAY_MS - TOLERANCE_MS;
+    return isHolders ? Number(token) : "unknown";
   } catch {
-    return 0;
+    return "unknown";
   }
 }
