@@ -1,13 +1,10 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { readFileSync } from "node:fs";
 import { ReadWriteLock, Semaphore } from "@redlatch/core";
-import { pollUntil, processState } from "@redlatch/test-servers";
+import { processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { listProcesses } from "../src/supervision/process-table.ts";
-import { cli, folder } from "./bundle.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
+import { startScript, waitFor } from "./start-script.ts";
 
 let locks: LockServers;
 beforeAll(async () => {
@@ -17,47 +14,16 @@ afterAll(() => locks?.stop());
 
 const isLinux = process.platform === "linux";
 const redlatch = (options = "") => `node "$CLI" run ${options} "$NAME" --`;
-const waitFor = (file: string) =>
-  `for _ in $(seq 600); do [ -e ${file} ] && break; sleep 0.1; done`;
 
-/** Runs a bash script in a folder and a process group of its own. `job` is saved there as ./job. */
-function start(script: string, job = "", variables = {}) {
-  const cwd = mkdtempSync(join(folder, "job-"));
-  const name = basename(cwd);
-  writeFileSync(join(cwd, "job"), `#!/bin/bash\n${job}\n`, { mode: 0o755 });
-  const env = {
-    PATH: process.env["PATH"],
-    CLI: cli,
-    NAME: name,
-    ...locks.environment,
-    ...variables,
-  };
-  const child = spawn("bash", ["--norc", "-c", script], {
-    cwd,
-    env,
-    detached: true,
-    stdio: ["ignore", "pipe", "pipe"],
-  });
-  let text = "";
-  for (const output of [child.stdout, child.stderr])
-    output.on("data", (chunk) => {
-      text += chunk;
-    });
-  return {
-    name,
-    pid: child.pid!,
-    touch: (file: string) => writeFileSync(join(cwd, file), ""),
-    hears: (pattern: RegExp) =>
-      pollUntil(`${pattern}`, () => pattern.exec(text)?.[0], { timeoutMs: 30_000 }),
-    ended: once(child, "close").then(([code, signal]) => ({ status: code ?? signal, text })),
-  };
-}
+const start = (script: string, job = "", variables = {}) =>
+  startScript(script, job, { ...locks.environment, ...variables });
 
 describe("no part of a job outlives its lock", () => {
-  // A step in its own process group, and an orphan in its own session. Neither ends on SIGTERM.
-  const JOB = `trap '' TERM; set -m; env -i sleep 60 & step=$!
-    orphan=$(perl -MPOSIX -e 'if ($_ = fork) { print } else { close STDOUT; setsid; exec "sleep", 60 }')
-    echo $step $orphan; wait`;
+  // A step in its own process group, an orphan, and a step in its own session. None ends on SIGTERM.
+  const JOB = `trap '' TERM; perl -MPOSIX -e 'setsid; exec "sleep", 60' & session=$!
+    set -m; env -i sleep 60 & step=$!
+    orphan=$(perl -e 'if ($_ = fork) { print } else { close STDOUT; exec "sleep", 60 }')
+    echo $step $orphan $session; wait`;
 
   it.concurrent.each([
     ["is killed", "", 1, "SIGKILL"],
@@ -69,13 +35,13 @@ describe("no part of a job outlives its lock", () => {
       `exec ${redlatch(`--ttl 9s -w 30s ${option}`)} ./job`,
       JOB,
     );
-    const parts = (await hears(/^\d+ \d+$/m)).split(" ").map(Number);
+    const parts = (await hears(/^\d+ \d+ \d+$/m)).split(" ").map(Number);
     process.kill(sign * pid, signal);
     const states = await locks.redlock.using(name, { waitMs: 30_000 }, () =>
       parts.map(processState),
     );
     if (signal === "SIGSTOP") process.kill(pid, "SIGCONT");
-    expect(states).toEqual(["gone", "gone"]);
+    expect(states).toEqual(["gone", "gone", "gone"]);
     expect((await ended).status).toBe(signal === "SIGSTOP" ? 70 : "SIGKILL");
   });
 
@@ -116,12 +82,12 @@ describe("no part of a job outlives its lock", () => {
 
   it.concurrent("at --max-time", async () => {
     const { hears, ended } = start(`${redlatch("--max-time 4s --grace 500ms")} ./job`, JOB);
-    const parts = (await hears(/^\d+ \d+$/m)).split(" ").map(Number);
+    const parts = (await hears(/^\d+ \d+ \d+$/m)).split(" ").map(Number);
     expect(await ended).toEqual({
       status: 124,
       text: expect.stringContaining("--max-time 4s is over"),
     });
-    expect(parts.map(processState)).toEqual(["gone", "gone"]);
+    expect(parts.map(processState)).toEqual(["gone", "gone", "gone"]);
   });
 });
 
@@ -215,11 +181,11 @@ it("SIGUSR1 reaches the command, and opens no debugger", async () => {
   expect(await ended).toEqual({ status: 0, text: "begun\nreopened\n" });
 });
 
-it("run says so if it ends a child", async () => {
-  const { ended } = start(`${redlatch("--grace 100ms")} ./job`, "sleep 60 &");
+it("run says so if it ends a child, and how to start a daemon", async () => {
+  const { ended } = start(`${redlatch("--grace 100ms")} ./job`, "nohup sleep 60 &");
   expect(await ended).toEqual({
     status: 0,
-    text: expect.stringContaining("ending what still runs"),
+    text: expect.stringMatching(/ending what still runs.*start a daemon with setsid/),
   });
 });
 

@@ -25,7 +25,9 @@ const USAGE = "[options] NAME -- COMMAND…";
 
 const DESCRIPTION = `Run a command on one of several machines, and on another one if that fails.
 
-Waits until this process is elected, and runs the command as long as it leads. When the command ends, another process can be elected, and redlatch exits. Let a supervisor like systemd start it again.`;
+Waits until this process is elected, and runs the command as long as it leads. When the command ends, another process can be elected, and redlatch exits. Let a supervisor like systemd start it again.
+
+The command's children end with it. Start a daemon with setsid -f, so that it lives on.`;
 
 const HELP = `
 Exit code:

@@ -5,6 +5,8 @@ import { unlessGone } from "./unless-gone.ts";
 /** A process that runs. Zombies do not count: in a container, nobody may ever collect them. */
 export interface ProcessEntry {
   readonly pid: number;
+  /** The name of its program, without arguments, which may contain passwords. */
+  readonly name: string;
   readonly parent: number;
   readonly group: number;
   /** Outside Linux this is the process group, because `ps` does not show the session everywhere. */
@@ -13,6 +15,12 @@ export interface ProcessEntry {
   readonly start: number;
   readEnvironment(): string | undefined;
 }
+
+/** Whether the table has real sessions, and not process groups in their place. */
+export const SHOWS_SESSIONS: boolean = process.platform === "linux";
+
+export const findOwnProcess = (): ProcessEntry | undefined =>
+  listProcesses().find(({ pid }) => pid === process.pid);
 
 export const listProcesses = (): readonly ProcessEntry[] =>
   unlessGone(process.platform === "linux" ? listFromProc : listFromPs) ?? [];
@@ -29,6 +37,7 @@ function listFromProc(): readonly ProcessEntry[] {
     if ((state === "Z" || state === "X") && Number(threads) <= 1) return [];
     return {
       pid: Number(pid),
+      name: stat.slice(stat.indexOf("(") + 1, stat.lastIndexOf(")")),
       parent: Number(parent),
       group: Number(group),
       session: Number(session),
@@ -43,8 +52,9 @@ function listFromPs(): readonly ProcessEntry[] {
   const args = ["-Aww", withEnvironment, "-o", "pid,ppid,pgid,stat,lstart,command"];
   const text = execFileSync("/bin/ps", args, { encoding: "latin1", env: {}, maxBuffer: Infinity });
   const rows = text.matchAll(/^ *(\d+) +(\d+) +(\d+) +[^Z ]\S* +(.{24})(.*)$/gm);
-  return Array.from(rows, ([, pid, parent, group, start = "", rest]) => ({
+  return Array.from(rows, ([, pid, parent, group, start = "", rest = ""]) => ({
     pid: Number(pid),
+    name: rest.trim().split(" ", 1)[0] as string,
     parent: Number(parent),
     group: Number(group),
     session: Number(group),

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
-import { listProcesses, type ProcessEntry } from "./process-table.ts";
+import type { JobMembers } from "./job-members.ts";
+import type { ProcessEntry } from "./process-table.ts";
 import { unlessGone } from "./unless-gone.ts";
 
 const POLL_MS = 20;
@@ -10,99 +11,93 @@ const KILLED_MS = 1_000;
 
 export const isWindows: boolean = process.platform === "win32";
 
-/** What the processes of a job are recognised by. */
-export interface JobIdentity {
-  /** A random text in their environment. */
-  readonly mark: string;
-  /** The ID of the command, once it has started. */
-  readonly pid?: number | undefined;
-}
-
 /** Chooses some of the processes. */
 export type Selection = (entry: ProcessEntry) => boolean;
 const ALL: Selection = () => true;
 
-/** The processes of a job: those in its session, those with its mark, and all their descendants. */
+/** Signals the processes of a job, and waits for them. */
 export class ProcessTree {
-  readonly #job: JobIdentity;
-  /** The starts of the processes that were found last, by ID. They remain members when their parents end. */
-  #known = new Map<number, number>();
-  #self: ProcessEntry | undefined;
+  readonly #members: JobMembers;
+  readonly #commandPid: number | undefined;
 
-  constructor(job: JobIdentity) {
-    this.#job = job;
-    for (const { pid, start } of listProcesses()) if (pid === job.pid) this.#known.set(pid, start);
+  constructor(members: JobMembers) {
+    this.#members = members;
+    this.#commandPid = members.job.pid;
   }
 
-  /** Whether a process has not made itself a daemon. A command in the foreground has our own session. */
+  /** Whether a process is in the job's first session. One in another session gets signals from its parent. */
   readonly isAttached: Selection = ({ session }) =>
-    session === this.#job.pid || session === this.#self?.session;
-
-  readonly isInOwnGroup: Selection = ({ group }) => group === this.#self?.group;
+    session === this.#commandPid || session === this.#members.job.sharedSession;
 
   find(selection: Selection = ALL): readonly ProcessEntry[] {
-    const all = listProcesses();
-    const self = all.find(({ pid }) => pid === process.pid);
-    const later = all.filter(({ start }) => start >= (self?.start ?? 0));
-    const members = new Set(
-      later.filter(
-        ({ pid, session, start, readEnvironment }) =>
-          session === this.#job.pid ||
-          this.#known.get(pid) === start ||
-          readEnvironment()?.includes(this.#job.mark),
-      ),
-    );
-    for (const { pid } of members)
-      for (const entry of later) if (entry.parent === pid) members.add(entry);
-    this.#known = new Map([...members].map(({ pid, start }) => [pid, start]));
-    this.#self = self;
-    return [...members].filter(selection);
+    return this.#members.find().filter(selection);
   }
 
-  /** Sends a signal to each process once. Returns their IDs. */
-  send(signal: NodeJS.Signals, selection?: Selection): readonly number[] {
-    // Windows has no signals.
-    if (isWindows) spawnSync("taskkill", ["/pid", String(this.#job.pid), "/t", "/f"]);
-    const pids = this.find(selection).map(({ pid }) => pid);
-    for (const pid of pids) unlessGone(() => process.kill(pid, signal));
-    return pids;
+  /** Sends a signal to each process once. Returns them, including those that refuse it. */
+  send(signal: NodeJS.Signals, selection?: Selection): readonly ProcessEntry[] {
+    return this.#sendTo(this.find(selection), signal);
   }
 
-  /** Kills the processes, and those that they start meanwhile. */
-  async kill(selection?: Selection): Promise<void> {
+  /** Kills the processes, and those that they start meanwhile. Those of another user go on. */
+  async kill(): Promise<void> {
     const endMs = performance.now() + KILLED_MS;
     // Reading the table takes time, and needs the parents alive. Meanwhile the job must not work.
-    signalGroup(this.#job.pid, "SIGSTOP");
+    signalGroup(this.#commandPid, "SIGSTOP");
     do {
-      const pids = this.send("SIGKILL", selection);
-      for (const leader of [this.#job.pid, ...pids]) signalGroup(leader, "SIGKILL");
+      const pids = this.#sendTo(this.#findAndKeep(), "SIGKILL").map(({ pid }) => pid);
+      for (const leader of [this.#commandPid, ...pids]) signalGroup(leader, "SIGKILL");
       if (pids.length === 0) return;
       await sleep(1);
     } while (performance.now() < endMs);
   }
 
   /** Ends the processes: first by SIGTERM, after `graceMs` by SIGKILL. */
-  async terminate(graceMs: number, selection?: Selection): Promise<void> {
-    this.send("SIGTERM", selection);
-    if (!(await this.endsWithin(graceMs, selection))) await this.kill(selection);
+  async terminate(graceMs: number): Promise<void> {
+    this.#sendTo(this.#findAndKeep(), "SIGTERM");
+    const endMs = performance.now() + graceMs;
+    if (!(await this.endsWhile(() => performance.now() < endMs))) await this.kill();
   }
 
-  async endsWithin(ms: number, selection?: Selection): Promise<boolean> {
+  /** Resolves with true when the processes have ended, or with false as soon as `shouldWait` returns false. */
+  async endsWhile(shouldWait: () => boolean, selection?: Selection): Promise<boolean> {
     const startMs = performance.now();
     while (this.find(selection).length > 0 || this.#findWhileStopped(selection).length > 0) {
-      const passedMs = performance.now() - startMs;
-      if (passedMs >= ms) return false;
-      await sleep(Math.min(POLL_MS + passedMs / 10, LONGEST_POLL_MS));
+      if (!shouldWait()) return false;
+      await sleep(Math.min(POLL_MS + (performance.now() - startMs) / 10, LONGEST_POLL_MS));
     }
     return true;
   }
 
+  #sendTo(entries: readonly ProcessEntry[], signal: NodeJS.Signals): readonly ProcessEntry[] {
+    // Windows has no signals.
+    if (isWindows) spawnSync("taskkill", ["/pid", String(this.#commandPid), "/t", "/f"]);
+    for (const { pid } of entries) unlessGone(() => process.kill(pid, signal));
+    return entries;
+  }
+
+  /** Finds the processes before a signal ends their parents. */
+  #findAndKeep(): readonly ProcessEntry[] {
+    const found = this.find();
+    this.#members.keep(found);
+    return found;
+  }
+
   /** A process may start another one and end while the table is read. Then neither is in it. */
   #findWhileStopped(selection?: Selection): readonly ProcessEntry[] {
-    signalGroup(this.#job.pid, "SIGSTOP");
+    signalGroup(this.#commandPid, "SIGSTOP");
     const found = this.find(selection);
-    signalGroup(this.#job.pid, "SIGCONT");
+    signalGroup(this.#commandPid, "SIGCONT");
     return found;
+  }
+}
+
+/** Whether a process belongs to another user, so that this one may not signal it. */
+export function refusesSignals({ pid }: ProcessEntry): boolean {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM";
   }
 }
 

@@ -52,7 +52,10 @@ export async function runWhileHeld(
       REDLATCH_NODES: undefined,
       REDLATCH_NODES_FROM: source,
     };
-    const command = await RunningCommand.start(settings, terminal, environment, watchdog);
+    const command = await RunningCommand.start(settings, terminal, environment, {
+      watchdog,
+      isHeld: lock.isHeld,
+    });
     return await supervise(command, redlock, lock, settings);
   } finally {
     watchdog.dismiss();

@@ -1,5 +1,6 @@
 import { type Deadline, KILL_EARLIER_MS, msUntil } from "./deadline.ts";
-import { type JobIdentity, ProcessTree } from "./process-tree.ts";
+import { type JobIdentity, JobMembers, type Member } from "./job-members.ts";
+import { ProcessTree } from "./process-tree.ts";
 
 /** With this argument, `redlatch` is the watchdog of its parent. */
 export const WATCHDOG_ARGUMENT = "--watchdog";
@@ -9,22 +10,27 @@ const LONGEST_STEP_MS = 250;
 
 export type WatchdogMessage =
   | { readonly job: JobIdentity; readonly graceMs: number }
+  | { readonly members: readonly Member[] }
   | { readonly deadline: Deadline };
 
 /** Ends a job before its lock does, if `redlatch` is gone, stopped or blocked. */
 export function runWatchdog(): void {
   // So that `killall node` and `pkill -f redlatch` do not kill it together with its parent.
   process.title = "job-watchdog";
-  let tree: ProcessTree | undefined;
+  let members: JobMembers | undefined;
   let graceMs = 0;
   let timer: NodeJS.Timeout | undefined;
+  const beginStop = (): ProcessTree | undefined => {
+    members?.beginStop();
+    return members && new ProcessTree(members);
+  };
   const watch = (deadline: Deadline): void => {
     clearTimeout(timer);
     const leftMs = msUntil(deadline) - KILL_EARLIER_MS;
     // The pause lets it read a later deadline first, if this process was the one that stood still.
     timer = setTimeout(
       () => {
-        if (leftMs <= 0) tree?.kill();
+        if (leftMs <= 0) beginStop()?.kill();
         watch(deadline);
       },
       leftMs > 0 ? Math.min(leftMs, LONGEST_STEP_MS) : Math.min(10 - leftMs, LONGEST_STEP_MS),
@@ -35,11 +41,12 @@ export function runWatchdog(): void {
     process.on(signal, () => {});
   process.on("message", (message: WatchdogMessage) => {
     if ("deadline" in message) return watch(message.deadline);
-    tree = new ProcessTree(message.job);
+    if ("members" in message) return members?.replaceKept(message.members);
+    members = new JobMembers(message.job);
     graceMs = message.graceMs;
   });
   process.on("disconnect", async () => {
-    await tree?.terminate(graceMs);
+    await beginStop()?.terminate(graceMs);
     process.exit();
   });
   process.send?.("ready");
