@@ -1,5 +1,5 @@
 import { type ActiveWaits, CancellableWait } from "../acquire/cancellable-wait.ts";
-import { RedlockClosedError } from "../base/errors.ts";
+import { LeaseLostError, RedlockClosedError } from "../base/errors.ts";
 import { Events } from "../base/events.ts";
 import { Warnings } from "../nodes/warnings.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
@@ -34,6 +34,8 @@ export interface ElectionEnvironment {
   readonly activeWaits?: ActiveWaits;
   /** How long a former leader lets others go first, and how often the nodes are asked who leads, in milliseconds. */
   readonly periodMs: number;
+  /** Whether the program listens for lost leases elsewhere. */
+  readonly isLossHeard?: () => boolean;
 }
 
 /** The methods that all kinds of election have: competes again and again, and runs the work while it leads. */
@@ -43,6 +45,7 @@ export abstract class BaseElection {
   readonly #environment: ElectionEnvironment;
   readonly #healthCheck: CandidateOptions["healthCheck"];
   readonly #stallMs: number;
+  readonly #warnings: Warnings;
   readonly #events = new Events<ElectionEvents>({
     change: true,
     elected: true,
@@ -68,6 +71,7 @@ export abstract class BaseElection {
     this.candidateId = options.candidateId ?? options.owner ?? environment.random.token();
     this.#healthCheck = options.healthCheck;
     this.#stallMs = options.stallMs ?? Infinity;
+    this.#warnings = new Warnings(environment.clock);
   }
 
   /**
@@ -96,7 +100,7 @@ export abstract class BaseElection {
     work: LeaderWork,
     { signal, once = false, ...unknown }: RunOptions = {},
   ): Promise<void> {
-    new Warnings(this.#environment.clock).printUnknown("run", unknown, "signal, once");
+    this.#warnings.printUnknown("run", unknown, "signal, once");
     if (typeof work !== "function") {
       throw new TypeError(`work must be a function, got ${formatValue(work)}`);
     }
@@ -208,9 +212,11 @@ export abstract class BaseElection {
       this.#events.emit("deposed", { term, reason: ended.reason });
     });
     const removeAbort = signal && onAbort(signal, () => leaderTerm.abort(signal.reason));
+    let isWatched = false;
     const leadership: Leadership = {
       term,
       get signal() {
+        isWatched = true;
         return leaderTerm.signal;
       },
       progress,
@@ -222,12 +228,25 @@ export abstract class BaseElection {
       if (!isStop(error, ended)) throw error;
     } finally {
       removeAbort?.();
+      if (!isWatched) this.#warnIfLost(leaderTerm);
       // Stops what the work has left running.
       leaderTerm.abort();
       removeDeposed();
       this.#leaderTerm = undefined;
       await leaderTerm.leave();
     }
+  }
+
+  /** Warns on the console if the term has run out during the work, and no listener can know it. */
+  #warnIfLost(leaderTerm: LeaderTerm): void {
+    if (this.#events.isHeard("deposed") || this.#environment.isLossHeard?.()) return;
+    const { reason } = leaderTerm.signal;
+    if (!(reason instanceof LeaseLostError)) return;
+    this.#warnings.print(
+      "deposed",
+      `${reason.message}. The work went on after its term: watch leadership.signal`,
+      "deposed",
+    );
   }
 
   /** Asks at intervals who leads, as long as there are listeners of `change`. */

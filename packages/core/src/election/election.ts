@@ -72,7 +72,9 @@ export class Election extends BaseElection {
     const { clock, random, driftFactor } = settings;
     const own = resolveElection(options, driftFactor);
     checkGuarded("leaseMs", own.leaseMs, settings);
-    super({ clock, random, activeWaits: engine.activeWaits, periodMs: own.retryPeriodMs }, own);
+    const { activeWaits, nodeGroup } = engine;
+    const isLossHeard = (): boolean => nodeGroup.events.isHeard("lost");
+    super({ clock, random, activeWaits, periodMs: own.retryPeriodMs, isLossHeard }, own);
     this.name = resource;
     this.#runningWork = engine.runningWork;
     this.#redlock = redlock;

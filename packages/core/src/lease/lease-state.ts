@@ -76,7 +76,7 @@ export class LeaseState implements ExtendedLease {
     this.#entry = entry;
     this.#deadline = grant.deadline;
     this.extender = new Extender(this, leftMs);
-    this.notice = new LossNotice(host.nodeGroup);
+    this.notice = new LossNotice(host.nodeGroup, this.resources);
     this.#link = host.leases.add(this);
     host.leaseCount.add();
     host.queue.hold(entry, this);
@@ -103,9 +103,10 @@ export class LeaseState implements ExtendedLease {
       : this.remainingMs();
   }
 
-  /** Why the lease is not held, to be thrown by the call that needs it. */
+  /** Why the lease is not held, to be thrown by the call that needs it. That shows the program the lease's end. */
   notHeldError(): RedlockError {
     const { loss } = this.notice;
+    this.notice.showEnd();
     return loss ? setCallerStack(loss) : new LeaseLostError(this.resources, this.#state);
   }
 
@@ -139,7 +140,7 @@ export class LeaseState implements ExtendedLease {
     // Before the signal aborts, because its listeners may acquire the lock again.
     if (this.settings.keepLostKeys) this.grant.claim.letGo();
     else this.grant.claim.release();
-    this.notice.report(this.resources, why, votes);
+    this.notice.report(why, votes);
     // Other leases are meant to expire, or belong to work that may still look at them.
     if (this.#isTracked && this.extender.isAutomatic) this.notice.warnIfUnseen();
   }
@@ -214,14 +215,14 @@ export class LeaseState implements ExtendedLease {
     const votesByNode = broadcast?.votesByNode ?? [];
     const votes = receivedVotes(votesByNode);
     if (leftMs === UNKNOWN && !grant.claim.keyStates.haveKept(votesByNode)) {
-      this.notice.report(resources, ...this.#describeExpiry());
+      this.notice.report(...this.#describeExpiry());
     } else if (
       outcome === "expired" &&
       leftMs &&
       this.#leftMs() > 0 &&
       wereKeysGone(grant.claim, votesByNode)
     ) {
-      this.notice.report(resources, "its keys were gone before its release", votes);
+      this.notice.report("its keys were gone before its release", votes);
     }
     this.nodeGroup.events.emit("released", { resources, outcome, votes });
     return outcome;

@@ -56,12 +56,15 @@ export class Lease<out Fencing extends boolean = boolean> {
    * machine or a forward step of its clock. See {@link Lease.assertHeld}.
    */
   get signal(): AbortSignal {
-    return this.#watched.notice.signal;
+    return this.#leaseState.notice.watchSignal();
   }
 
   /** When the lease ends, in milliseconds since the epoch. Extensions move it forward, never back. */
   get deadline(): number {
-    return this.#watched.deadline.wallMs;
+    const { deadline, nodeGroup, notice } = this.#leaseState;
+    notice.watch();
+    if (deadline.wallMs <= nodeGroup.clock.wallMs()) notice.showEnd();
+    return deadline.wallMs;
   }
 
   /** What each node answered to the acquisition. Late answers are added. */
@@ -71,7 +74,11 @@ export class Lease<out Fencing extends boolean = boolean> {
 
   /** How long the lease lasts, in milliseconds. 0 after it was lost, released or handed over. Reads the clocks. */
   remainingMs(): number {
-    return this.#watched.remainingMs();
+    const { notice } = this.#leaseState;
+    const leftMs = this.#leaseState.remainingMs();
+    notice.watch();
+    if (leftMs === 0) notice.showEnd();
+    return leftMs;
   }
 
   /** Whether the lease is valid now. Reads the clocks, so it is right even if timers are late. */
@@ -112,7 +119,7 @@ export class Lease<out Fencing extends boolean = boolean> {
    */
   extend(by?: number | Addition | { readonly ttlMs: number }): Promise<void> {
     const { ttlMs, addMs } = Object(by);
-    return this.#watched.extender.extend(addMs === undefined ? (ttlMs ?? by) : { addMs });
+    return this.#leaseState.extender.extend(addMs === undefined ? (ttlMs ?? by) : { addMs });
   }
 
   /**
@@ -121,6 +128,8 @@ export class Lease<out Fencing extends boolean = boolean> {
    *
    * If another caller in this process is waiting, it takes over the keys. No command is sent, and the result is
    * `released`.
+   *
+   * If the lease was lost and the program has never looked at it, a warning is printed on the console.
    *
    * @param options - `minHoldMs`: replaces the option of the lease, in milliseconds, at least 0. With 0 the lock is
    *   free at once, for example after the work has failed.
@@ -137,6 +146,8 @@ export class Lease<out Fencing extends boolean = boolean> {
       checkOption("minHoldMs", minHoldMs, RULES.minHoldMs);
       checkGuarded("minHoldMs", minHoldMs, this.#leaseState.settings);
     }
+    // A lease that the program releases was not meant to expire.
+    this.#leaseState.notice.warnIfUnseen();
     return this.#leaseState.release(minHoldMs);
   }
 
@@ -175,7 +186,7 @@ export class Lease<out Fencing extends boolean = boolean> {
     };
   }
 
-  /** The lease for logs, without its token. */
+  /** The lease for logs, without its token. Logging a lease does not count as watching it. */
   toJSON(): {
     resources: readonly string[];
     fencingToken: number | undefined;
@@ -183,14 +194,18 @@ export class Lease<out Fencing extends boolean = boolean> {
     remainingMs: number;
     held: boolean;
   } {
-    const { resources, fencingToken, deadline } = this;
-    const remainingMs = this.remainingMs();
-    return { resources, fencingToken, deadline, remainingMs, held: this.isHeld() };
+    const { resources, fencingToken } = this;
+    const deadline = this.#leaseState.deadline.wallMs;
+    const remainingMs = this.#leaseState.remainingMs();
+    return { resources, fencingToken, deadline, remainingMs, held: remainingMs > 0 };
   }
 
-  /** The state, for methods that show a loss. */
-  get #watched(): LeaseState {
-    this.#leaseState.notice.watch();
+  /**
+   * The state for packages that build on a lease. Their checks do not count as the program watching it.
+   *
+   * @internal
+   */
+  "~state"(): LeaseState {
     return this.#leaseState;
   }
 
@@ -199,7 +214,6 @@ export class Lease<out Fencing extends boolean = boolean> {
     if (Symbol.asyncDispose) {
       Lease.prototype[Symbol.asyncDispose] = async function (this: Lease): Promise<void> {
         await this.release();
-        this.#leaseState.notice.warnIfUnseen();
       };
     }
   }

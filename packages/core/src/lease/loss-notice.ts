@@ -5,14 +5,19 @@ import type { Surroundings } from "../nodes/node-health.ts";
 /** Tells a holder that it has to stop: by the lease's signal, by an event, or at last on the console. */
 export class LossNotice {
   readonly #surroundings: Surroundings;
+  readonly #resources: readonly string[];
   /** Created on demand, because most holders never read their signal. */
   #controller: AbortController | undefined;
   #abort: { readonly reason: unknown } | undefined;
   #loss: RedlockError | undefined;
   #isWatched = false;
+  #isSignalWatched = false;
+  #isEndShown = false;
+  #warnsOfLoss = false;
 
-  constructor(surroundings: Surroundings) {
+  constructor(surroundings: Surroundings, resources: readonly string[]) {
     this.#surroundings = surroundings;
+    this.#resources = resources;
   }
 
   get signal(): AbortSignal {
@@ -26,14 +31,36 @@ export class LossNotice {
     return this.#loss;
   }
 
+  /** Whether the program has read the signal. */
+  get isSignalWatched(): boolean {
+    return this.#isSignalWatched;
+  }
+
   /** Notes that the program looks at its lease, so that it can learn of a loss. */
   watch(): void {
     this.#isWatched = true;
   }
 
-  /** Throws the reason of an abort that the program may have seen, so that its work may have stopped early. */
+  /** Returns the signal for the program, which from now on may stop its work at any abort. */
+  watchSignal(): AbortSignal {
+    this.watch();
+    this.#isSignalWatched = true;
+    return this.signal;
+  }
+
+  /** Notes that the program is being shown that its lease has ended. */
+  showEnd(): void {
+    this.watch();
+    this.#isEndShown = true;
+  }
+
+  /**
+   * Throws if the work may have stopped early: it has read a signal that has aborted, or was shown that its lease has
+   * ended. A check that has found the lease held cannot have stopped it.
+   */
   throwIfSeen(): void {
-    if (this.#abort && this.#isWatched) throw this.#abort.reason;
+    if (this.#abort && this.#isSignalWatched) throw this.#abort.reason;
+    if (this.#isEndShown) throw this.#loss ?? new LeaseLostError(this.#resources, "no longer held");
   }
 
   /** Aborts the signal. The first reason stays. */
@@ -51,20 +78,23 @@ export class LossNotice {
     }
   }
 
-  report(resources: readonly string[], why: string, votes?: readonly Vote[]): void {
+  report(why: string, votes?: readonly Vote[]): void {
+    const resources = this.#resources;
     const error = new LeaseLostError(resources, `lost: ${why}`, votes);
     this.#loss = error;
     this.abort(error);
     this.#surroundings.events.emit("lost", { resources, error });
+    if (this.#warnsOfLoss) this.warnIfUnseen();
   }
 
-  /** Warns on the console if the lease was lost, and the program cannot know it. */
+  /** Warns on the console of a loss that the program cannot know: now, or when the release reveals one. */
   warnIfUnseen(): void {
+    this.#warnsOfLoss = true;
     const { events, warnings } = this.#surroundings;
     if (!this.#loss || this.#isWatched || events.isHeard("lost")) return;
     warnings.print(
       "lost",
-      `${this.#loss.message}. The work went on without its lock: watch lease.signal, or set onLost`,
+      `${this.#loss.message}. The work went on without its lock: watch lease.signal, or call using with onLost`,
       "lost",
     );
   }

@@ -17,6 +17,7 @@ export async function useLease<Value, Fencing extends boolean>(
     settings: { signal, onLost, keepLostKeys },
   } = leaseState;
   const removeListener = signal && onAbort(signal, () => notice.abort(signal.reason));
+  if (onLost) notice.watch();
   let value: Value;
   try {
     value = await work(new Lease(leaseState));
@@ -24,7 +25,7 @@ export async function useLease<Value, Fencing extends boolean>(
     removeListener?.();
     const leavesKeys = keepLostKeys && !leaseState.possibleMs() && notice.loss;
     if (!leavesKeys) await leaseState.release();
-    if (!onLost) notice.warnIfUnseen();
+    notice.warnIfUnseen();
   }
   if (notice.loss && onLost === "throw") throw leaseState.notHeldError();
   return value;
