@@ -1,4 +1,5 @@
 import type { Clock, Lease } from "@redlatch/core";
+import type { Scope } from "./scope.ts";
 
 /** How a nested call waits for its siblings. */
 export interface WaitOptions {
@@ -9,17 +10,20 @@ export interface WaitOptions {
 
 /** One call's hold on one resource. The calls that are nested in it borrow it one at a time. */
 export class Hold {
+  readonly scope: Scope;
+  /** The hold from which it is borrowed. */
+  readonly parent: Hold | undefined;
   /** Undefined once the hold is closed. */
   #lease: Lease | undefined;
-  readonly #parent: Hold | undefined;
   /** The nested calls that wait for it, in order. */
   readonly #waiters = new Set<() => void>();
   #isLent = false;
   #onChange: (() => void) | undefined;
 
-  constructor(lease: Lease, parent?: Hold) {
+  constructor(lease: Lease, scope: Scope, parent?: Hold) {
+    this.scope = scope;
+    this.parent = parent;
     this.#lease = lease;
-    this.#parent = parent;
   }
 
   /** Only an open hold has one. */
@@ -29,7 +33,7 @@ export class Hold {
 
   /** The nearest hold whose call still runs. */
   get open(): Hold | undefined {
-    return this.#lease ? this : this.#parent?.open;
+    return this.#lease ? this : this.parent?.open;
   }
 
   /** Borrows all holds or none, which rules out deadlocks. Resolves with false after `waitMs` or an abort. */

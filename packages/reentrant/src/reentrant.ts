@@ -7,7 +7,10 @@ import {
   type UsingOptions,
   type Work,
 } from "@redlatch/core";
+import { type Context, findHold, inherit } from "./context.ts";
 import { Hold, type WaitOptions } from "./hold.ts";
+import { assertAllHeld, passOnWatching, peekRemainingMs, peekSignal } from "./outer-lease.ts";
+import { Scope } from "./scope.ts";
 
 /** `using` and `tryUsing` of a Redlock, for calls that may be nested. */
 export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
@@ -22,6 +25,17 @@ type Arguments = [Work<unknown>, UsingOptions?] | [UsingOptions, Work<unknown>];
 interface Internals {
   "~resolve"(options: UsingOptions): WaitOptions & UsingOptions;
 }
+
+/** A call, with its resources divided into those that its caller holds and the others. */
+interface Call {
+  readonly held: ReadonlyMap<string, Hold>;
+  readonly others: readonly string[];
+  readonly options: UsingOptions;
+  readonly work: Work<unknown>;
+  readonly isTry: boolean;
+}
+
+const NO_HOLDS: Context = new Map();
 
 const instances = new WeakMap<Redlock, Reentrant>();
 
@@ -55,7 +69,7 @@ export function reentrant<Fencing extends boolean>(
 
 class Reentrant {
   readonly #redlock: Redlock & Internals;
-  readonly #holds = new AsyncLocalStorage<ReadonlyMap<string, Hold>>();
+  readonly #contexts = new AsyncLocalStorage<Context>();
 
   constructor(redlock: Redlock) {
     this.#redlock = redlock as Redlock & Internals;
@@ -71,89 +85,85 @@ class Reentrant {
     ) as [UsingOptions | undefined, Work<unknown>];
     if (typeof work !== "function")
       throw new TypeError("work must be a function: using(resource, options, work)");
-    const names = [...new Set([resource].flat())];
+    const context = this.#contexts.getStore() ?? NO_HOLDS;
     const held = new Map<string, Hold>();
-    for (const name of names) {
-      const hold = this.#holds.getStore()?.get(name)?.open;
+    const others: string[] = [];
+    for (const name of new Set([resource].flat())) {
+      const hold = findHold(context, name);
       if (hold) held.set(name, hold);
+      else others.push(name);
     }
-    const others = names.filter((name) => !held.has(name));
-    if (held.size === 0) return this.#acquire(names, options, work, isTry);
-    // Only a call that asks for a fencing token itself needs one.
-    const settings = { ...this.#redlock["~resolve"](options), fencing: options.fencing };
-    return this.#nest(held, settings, isTry, async (leases) => {
-      const checkedWork: Work<unknown> = (lease) => {
-        for (const outer of leases) outer.assertHeld();
-        return work(lease);
-      };
-      if (others.length === 0) return { ran: true, value: await checkedWork(leases[0] as Lease) };
-      const signals = [settings.signal ?? [], leases.map(({ signal }) => signal)].flat();
-      return this.#acquire(
-        others,
-        { ...options, signal: AbortSignal.any(signals) },
-        checkedWork,
-        isTry,
-      );
-    });
+    const call: Call = { held, others, options, work, isTry };
+    return held.size === 0 ? this.#acquire(call, options) : this.#nest(call);
   }
 
-  async #acquire(
-    names: readonly string[],
-    options: UsingOptions,
-    work: Work<unknown>,
-    isTry: boolean,
-  ): Promise<TryUsingResult<unknown>> {
-    const run: Work<unknown> = (lease) =>
-      this.#runWith(
-        names.map((name) => [name, new Hold(lease)]),
-        () => work(lease),
-      );
-    if (isTry) return this.#redlock.tryUsing(names, options, run);
-    return { ran: true, value: await this.#redlock.using(names, options, run) };
-  }
-
-  /** Runs `work` when its siblings have finished with the resources that the caller holds. */
-  async #nest(
-    held: ReadonlyMap<string, Hold>,
-    { clock, waitMs, signal, onLost, fencing }: WaitOptions & UsingOptions,
-    isTry: boolean,
-    work: (leases: readonly Lease[]) => Promise<TryUsingResult<unknown>>,
-  ): Promise<TryUsingResult<unknown>> {
-    const leases = [...held.values()].map(({ lease }) => lease);
+  /** Runs the call when its siblings have finished with the resources that the caller holds. */
+  async #nest(call: Call): Promise<TryUsingResult<unknown>> {
+    const { held, others, options, isTry } = call;
+    const { clock, waitMs, signal, onLost } = this.#redlock["~resolve"](options);
+    const leases = getLeases(held);
+    const [firstLease] = leases as [Lease];
     signal?.throwIfAborted();
-    if (fencing && leases.some(({ fencingToken }) => fencingToken === undefined))
+    // Only a call that asks for a fencing token itself needs one.
+    if (options.fencing && leases.some(({ fencingToken }) => fencingToken === undefined))
       throw new TypeError(
         "a nested call needs a fencing token: give the outer call { fencing: true }",
       );
     const wait = { clock, waitMs: isTry ? 0 : waitMs, signal };
     if (!(await Hold.borrow([...held.values()], wait))) {
       signal?.throwIfAborted();
-      const remainingMs = leases[0]?.remainingMs();
+      const remainingMs = peekRemainingMs(firstLease);
       if (isTry) return { ran: false, remainingMs };
       throw new ResourceHeldError([...held.keys()], [], { remainingMs });
     }
     try {
-      const result = await this.#runWith(
-        [...held].map(([name, hold]) => [name, new Hold(hold.lease, hold)]),
-        () => work(leases),
-      );
-      if (onLost === "throw") for (const lease of leases) lease.assertHeld();
+      const result: TryUsingResult<unknown> =
+        others.length === 0
+          ? { ran: true, value: await this.#run(call, firstLease) }
+          : await this.#acquire(call, { ...options, signal: combineSignals(signal, leases) });
+      if (onLost === "throw") assertAllHeld(leases);
       return result;
     } finally {
       for (const hold of held.values()) hold.giveBack();
     }
   }
 
-  async #runWith<Value>(
-    holds: readonly (readonly [string, Hold])[],
-    work: () => Value,
-  ): Promise<Awaited<Value>> {
-    // A job that schedules the next one would otherwise pass on the holds of all jobs before it.
-    const inherited = [...(this.#holds.getStore() ?? [])].filter(([, hold]) => hold.open);
+  /** Runs the call under a new lease for the resources that the caller does not hold. */
+  async #acquire(call: Call, options: UsingOptions): Promise<TryUsingResult<unknown>> {
+    const { held, others, isTry } = call;
+    const run: Work<unknown> = async (lease) => {
+      try {
+        return await this.#run(call, lease);
+      } finally {
+        passOnWatching(lease, getLeases(held));
+      }
+    };
+    if (isTry) return this.#redlock.tryUsing(others, options, run);
+    return { ran: true, value: await this.#redlock.using(others, options, run) };
+  }
+
+  /** Runs the work in a scope of its own, and waits for the nested calls that it has begun. */
+  async #run({ held, others, work }: Call, lease: Lease): Promise<unknown> {
+    assertAllHeld(getLeases(held));
+    const scope = new Scope([...held.values()].map((hold) => hold.scope));
+    const holds = new Map<string, Hold>();
+    for (const [name, hold] of held) holds.set(name, new Hold(hold.lease, scope, hold));
+    for (const name of others) holds.set(name, new Hold(lease, scope));
+    const context = new Map([...inherit(this.#contexts.getStore() ?? NO_HOLDS), ...holds]);
     try {
-      return await this.#holds.run(new Map([...inherited, ...holds]), work);
+      return await this.#contexts.run(context, work, lease);
     } finally {
-      await Hold.close(holds.map(([, hold]) => hold));
+      scope.end();
+      await Hold.close([...holds.values()]);
     }
   }
+}
+
+function getLeases(holds: ReadonlyMap<string, Hold>): Lease[] {
+  return [...holds.values()].map(({ lease }) => lease);
+}
+
+/** A signal that aborts with the call's own, and when one of the caller's leases ends. */
+function combineSignals(signal: AbortSignal | undefined, leases: readonly Lease[]): AbortSignal {
+  return AbortSignal.any([signal ?? [], leases.map(peekSignal)].flat());
 }

@@ -1,0 +1,66 @@
+import { Redlock } from "@redlatch/core";
+import { reentrant } from "@redlatch/reentrant";
+import { memoryNode, virtualClock } from "@redlatch/testing";
+import DataLoader from "dataloader";
+import fastq from "fastq";
+import PQueue from "p-queue";
+import { describe, expect, it } from "vitest";
+import { runBlock } from "./run-block.ts";
+
+type Job = () => Promise<void>;
+type Add = (job: Job) => Promise<unknown>;
+type CreateLoader = (
+  loadBatch: (ids: readonly string[]) => Promise<string[]>,
+) => DataLoader<string, string>;
+
+const readme = await runBlock<{ addToPQueue: Add; addToFastq: Add; createLoader: CreateLoader }>(
+  "packages/reentrant/README.md",
+  "queues.ts",
+);
+
+/** Uses a loader as a queue: one batch runs all jobs that were added together. */
+function addToBatch(createLoader: CreateLoader): Add {
+  const jobs: Job[] = [];
+  const loader = createLoader(async (ids) => {
+    for (const id of ids) await jobs[Number(id)]!();
+    return [...ids];
+  });
+  return (job) => loader.load(String(jobs.push(job) - 1));
+}
+
+/** A holder adds a job, and then a stranger adds one that takes the lock. Returns the order of their work. */
+async function runHolderAndStranger(add: Add): Promise<string[]> {
+  const clock = virtualClock();
+  const locks = reentrant(new Redlock([memoryNode({ clock })], { clock }));
+  const sleep = (ms: number) => new Promise<void>((resolve) => clock.after(ms, resolve));
+  const order: string[] = [];
+  let letStrangerIn = () => {};
+  const stranger = new Promise<void>((resolve) => {
+    letStrangerIn = resolve;
+  }).then(() => add(() => locks.using("a", () => void order.push("stranger"))));
+  const holder = locks.using("a", async () => {
+    add(() => sleep(10));
+    letStrangerIn();
+    await sleep(100);
+    order.push("holder");
+  });
+  await clock.runUntil(Promise.all([holder, stranger]));
+  return order;
+}
+
+const pQueue = new PQueue({ concurrency: 1 });
+const fastQueue = fastq.promise((job: Job) => job(), 1);
+
+describe.each<[string, Add, Add]>([
+  ["p-queue", (job) => pQueue.add(job), readme.addToPQueue],
+  ["fastq", (job) => fastQueue.push(job), readme.addToFastq],
+  ["DataLoader", addToBatch((load) => new DataLoader(load)), addToBatch(readme.createLoader)],
+])("with %s", (_, addUnbound, addBound) => {
+  it("a stranger's job runs beside the holder, as the README of reentrant warns", async () => {
+    expect(await runHolderAndStranger(addUnbound)).toEqual(["stranger", "holder"]);
+  });
+
+  it("a stranger's job waits for the holder if it is bound as in the README of reentrant", async () => {
+    expect(await runHolderAndStranger(addBound)).toEqual(["holder", "stranger"]);
+  });
+});
