@@ -5,7 +5,8 @@ import { ConfigError, readConfig } from "./config.ts";
 import { createHandler } from "./handler.ts";
 import { redisSeatStore } from "./seat-store.ts";
 
-const GRACE_MS = 5_000;
+/** How long running requests may take at shutdown. */
+const SHUTDOWN_MS = 10_000;
 
 function start(): void {
   const { redisUrls, storeUrl, port, capacity, waitMs } = readConfig(Deno.env.toObject());
@@ -28,10 +29,10 @@ function start(): void {
   const server = Deno.serve({ port, onListen }, handler);
 
   async function stop(): Promise<void> {
-    // Accepts no new requests. Current ones finish or are refused, and release their locks.
-    const finished = server.shutdown();
-    await redlock.close({ graceMs: GRACE_MS });
-    await finished;
+    // The server stops first, because `close` refuses the requests that still wait for their lock.
+    const timeLimit = new Promise((resolve) => setTimeout(resolve, SHUTDOWN_MS));
+    await Promise.race([server.shutdown(), timeLimit]);
+    await redlock.close();
     for (const client of [...clients, storeClient]) client.destroy();
     console.log("stopped");
     Deno.exit();

@@ -122,6 +122,7 @@ describe("seats", () => {
     const statuses = settled.map((one) => (one.status === "fulfilled" ? one.value.status : 0));
     const sold = statuses.filter((status) => status === 201).length;
     expect(sold).toBeGreaterThan(0);
+    expect(statuses).not.toContain(503);
     expect(Object.keys(await stored("cymbeline"))).toHaveLength(sold);
     // Nobody has to wait for the ttl of a lock that was left behind, which is 10 s.
     const isSold = async () => (await instances[2]!.reserve("cymbeline", 1)).status === 201;

@@ -72,11 +72,11 @@ describe.each([
     expect(await post()).toEqual(refusal(503, "QUORUM_UNREACHABLE"));
   });
 
-  it("at shutdown the NestJS module finishes a running request, refuses new ones, releases the lock and disconnects", async () => {
+  it("at shutdown the NestJS module finishes requests that hold or await the lock, releases the lock and disconnects", async () => {
     const { app, redis, work, post } = await serve(new Adapter());
     let finish: (() => void) | undefined;
     onTestFinished(() => finish?.());
-    work.mockImplementation(async (signal) => {
+    work.mockImplementationOnce(async (signal) => {
       await new Promise<void>((resolve) => {
         finish = resolve;
       });
@@ -86,15 +86,35 @@ describe.each([
     const running = post();
     await expect.poll(() => finish).toBeDefined();
     expect(await redis.command("EXISTS", KEY)).toBe(1);
+    const using = vi.spyOn(app.get(Redlock), "using");
+    const waiting = post();
+    await expect.poll(() => using).toHaveBeenCalled();
 
     const closed = app.close();
-    expect(await post()).toEqual(refusal(503, "CLOSED"));
+    await expect.poll(() => app.getHttpServer().listening).toBe(false);
     finish!();
-    expect(await running).toEqual(CHARGED);
+    expect(await Promise.all([running, waiting])).toEqual([CHARGED, CHARGED]);
     await closed;
     expect(await redis.command("EXISTS", KEY)).toBe(0);
     // The remaining client is the one that asks.
     await expect.poll(() => redis.command("INFO", "clients")).toMatch(/connected_clients:1\b/);
+  });
+
+  it("after its time limit the NestJS module closes the connections, and still releases the lock", async () => {
+    const { app, redis, work, post } = await serve(new Adapter());
+    const cutOff: Promise<unknown> = post().catch(() => "cut off");
+    work.mockClear().mockImplementationOnce(() => cutOff.then(() => "receipt"));
+    await expect.poll(() => work).toHaveBeenCalled();
+
+    const setTimer = vi.spyOn(globalThis, "setTimeout");
+    onTestFinished(() => setTimer.mockRestore());
+    const closed = app.close();
+    await expect.poll(() => app.getHttpServer().listening).toBe(false);
+    const [reachTimeLimit] = setTimer.mock.calls.find(([, ms]) => ms === 10_000)!;
+    reachTimeLimit();
+    expect(await cutOff).toBe("cut off");
+    await closed;
+    expect(await redis.command("EXISTS", KEY)).toBe(0);
   });
 });
 

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { Agent, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
@@ -12,7 +13,7 @@ import {
 } from "@redlatch/test-servers";
 import { Queue } from "bullmq";
 import { Redis } from "ioredis";
-import { afterAll, afterEach, beforeAll, expect, it } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
 import { buildProgram } from "./run-block.ts";
 
 const GUIDE = "docs/recipes.md";
@@ -44,6 +45,42 @@ async function end({ stderr }: ScriptProcess): Promise<unknown> {
   program?.kill("SIGTERM");
   const [complaints, [code]] = await Promise.all([text(stderr), once(program!, "close")]);
   return { complaints, code };
+}
+
+/** Gives a recipe another time limit for its shutdown. */
+const setTimeLimit = (code: string, ms: number): string =>
+  code.replace("sleep(10_000)", `sleep(${ms})`);
+
+/** Starts the Express recipe with the routes of `shutdown-routes.mjs`. */
+async function startExpressWithRoutes(timeLimitMs: number) {
+  const addRoutes = 'import { addRoutes } from "./shutdown-routes.mjs"; addRoutes(app, redlock);';
+  // On a busy machine, requests may wait long for SIGTERM.
+  const edit = (code: string) =>
+    setTimeLimit(code, timeLimitMs).replace("waitMs: 2_000", "waitMs: 50_000") + addRoutes;
+  const port = await freePort();
+  const env = { REDIS_URL: url, PORT: String(port) };
+  const server = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
+  program = server;
+  let printed = "";
+  server.stdout.on("data", (data) => {
+    printed += data;
+  });
+  const agent = new Agent({ keepAlive: true });
+  onTestFinished(() => agent.destroy());
+  /** Resolves with the status, or with the code of the connection's error. */
+  const post = (path: string, signal?: AbortSignal) =>
+    new Promise<unknown>((resolve) => {
+      request({ host: "127.0.0.1", port, path, method: "POST", agent, signal })
+        .on("response", (response) =>
+          response.resume().on("end", () => resolve(response.statusCode)),
+        )
+        .on("error", (error: NodeJS.ErrnoException) => resolve(error.code))
+        .end();
+    });
+  await expect.poll(() => post("/invoices/42/charge")).toBe(200);
+  const untilStarted = (count: number) =>
+    expect.poll(() => printed.match(/started/g)?.length).toBe(count);
+  return { server, post, untilStarted, getPrinted: () => printed };
 }
 
 it("the BullMQ recipe works on one job of a customer at a time, and ends in order", async () => {
@@ -99,4 +136,63 @@ it("the Express recipe answers with the receipt, and with 409 while the invoice 
   expect(await busy.json()).toEqual({ code: "RESOURCE_HELD" });
   await lease.release();
   expect(await end(program)).toEqual({ complaints: "", code: 0 });
+});
+
+it("at SIGTERM the Express recipe finishes every kind of running request, although clients keep their connections busy", async () => {
+  const timeLimitMs = 60_000;
+  const { server, post, untilStarted, getPrinted } = await startExpressWithRoutes(timeLimitMs);
+  const kinds = [
+    ...["holder", "waiter", "late-lock", "second-lock", "acquire"],
+    ...["once", "semaphore", "reader", "writer"],
+  ];
+  const paths = kinds.flatMap((kind) => [1, 2, 3].map((id) => `/work/${kind}/${id}`));
+  const answers = paths.map(async (path) => [path, await post(path)]);
+  const hangUp = new AbortController();
+  post("/work/hung-up/1", hangUp.signal);
+  await untilStarted(paths.length + 1);
+  hangUp.abort();
+  const busyClients = [1, 2, 3, 4].map(async (id) => {
+    let answer: unknown = 200;
+    while (answer === 200) answer = await post(`/invoices/${id}/charge`);
+    return answer;
+  });
+
+  const startMs = performance.now();
+  expect(await end(server)).toEqual({ complaints: "", code: 0 });
+  expect(performance.now() - startMs).toBeLessThan(timeLimitMs / 2);
+  expect(await Promise.all(answers)).toEqual(paths.map((path) => [path, 200]));
+  for (const answer of await Promise.all(busyClients)) expect(answer).toMatch(/^(ECONN|EPIPE)/);
+  expect(getPrinted()).toContain("finished without a client");
+  for (const resource of ["own:1", "shared", "second:1", "acquired", "hung-up"])
+    expect((await other.inspect(resource)).verdict).toBe("free");
+});
+
+it("the Express recipe ends after its time limit although a request never ends", async () => {
+  const { server, post, untilStarted } = await startExpressWithRoutes(100);
+  const endless = post("/work/endless/1");
+  await untilStarted(1);
+  expect(await end(server)).toEqual({ complaints: "", code: 0 });
+  expect(await endless).toBe("ECONNRESET");
+});
+
+it.each([
+  ["finishes a job that gets its lock in time", 60_000, true],
+  ["ends after its time limit although a job still waits", 100, false],
+])("at SIGTERM the BullMQ recipe %s", async (_, timeLimitMs, isReleased) => {
+  const queue = new Queue("invoices", { connection: { url } });
+  onTestFinished(() => queue.close());
+  const lease = await other.acquire("customer:cy");
+  const edit = (code: string) => setTimeLimit(code, timeLimitMs);
+  program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], {
+    REDIS_URL: url,
+  });
+  const job = await queue.add("charge", { customer: "cy" });
+  await expect.poll(async () => (await other.inspect("customer:cy")).waiters).toBe(1);
+  const startMs = performance.now();
+  const ended = end(program);
+  if (!isReleased) await ended;
+  await lease.release();
+  expect(await ended).toMatchObject({ code: 0 });
+  expect(performance.now() - startMs).toBeLessThan(15_000);
+  expect(await job.isCompleted()).toBe(isReleased);
 });

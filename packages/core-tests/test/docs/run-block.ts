@@ -36,12 +36,16 @@ export async function runBlock<Module>(
   return import(path);
 }
 
-/** Makes a program of such a block and this repository's sources, for a process of its own. */
-export async function buildProgram(document: string, name: string): Promise<URL> {
+/** Makes a program of such a block and this repository's sources, for a process of its own. `edit` can change the block. */
+export async function buildProgram(
+  document: string,
+  name: string,
+  edit = (code: string): string => code,
+): Promise<URL> {
   const outfile = join(folder, "programs", name.replace(/\.ts$/, ".mjs"));
   await build({
     stdin: {
-      contents: blockNamed(document, name),
+      contents: edit(blockNamed(document, name)),
       loader: "ts",
       resolveDir: dirname(fileURLToPath(import.meta.url)),
     },

@@ -251,12 +251,20 @@ export class Redlock<Fencing extends boolean = boolean> {
    * If nodes do not answer, it takes up to two `nodeTimeoutMs` longer, and one more if you release a lease meanwhile.
    * Does not close your Redis clients. A second call waits for the first.
    *
+   * First stop your server and wait for its requests, with a time limit. Otherwise those that wait for a lock or need
+   * another one fail, also with `drain`.
+   *
    * @example
    * ```ts
+   * import type { Server } from "node:http";
+   * import { setTimeout as sleep } from "node:timers/promises";
    * import type { Redlock } from "@redlatch/core";
    *
+   * declare const server: Server;
    * declare const redlock: Redlock;
    * process.once("SIGTERM", async () => {
+   *   const stopped = new Promise((resolve) => server.close(resolve));
+   *   await Promise.race([stopped, sleep(10_000)]);
    *   await redlock.close({ drain: true });
    *   process.exit();
    * });
