@@ -65,8 +65,8 @@ function createRedlock(nodes: readonly RedisNode[], settings: LockSettings): Red
     // The default TTL would be refused under a shorter restart guard.
     const ttlMs = settings.restartGuard?.maxTtlMs;
     const redlock = new Redlock(nodes, { ...settings, ttlMs });
-    // Otherwise the core prints warnings. Commands say themselves which servers fail.
-    redlock.on("nodeFailed", () => {});
+    // Otherwise the core prints warnings. Commands say themselves which servers fail, and if a lock is lost.
+    redlock.on("error", () => {});
     return redlock;
   } catch (error) {
     // For example, two addresses of one server.

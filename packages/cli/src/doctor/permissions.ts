@@ -102,8 +102,8 @@ async function tryLock(server: Server, options: RedlockOptions): Promise<string 
 /** A Redlock for this server alone. */
 function createRedlock({ node, settings }: Server, options: RedlockOptions): Redlock {
   const redlock = new Redlock([node], { ...OPTIONS, ...options, keyPrefix: settings.keyPrefix });
-  // Otherwise the core prints a warning.
-  redlock.on("nodeFailed", () => {});
+  // Otherwise the core prints a warning if the server fails or loses the key.
+  redlock.on("error", () => {});
   return redlock;
 }
 
