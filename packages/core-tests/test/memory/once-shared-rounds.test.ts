@@ -262,3 +262,52 @@ it("close ends the calls that wait for a shared round", async () => {
   await deployment.run(redlock.close());
   expect(await Promise.all(calls)).toEqual(times(4, () => "CLOSED"));
 });
+
+it("hits with a deadline recover after a stall, although each call that asks has little time left", async () => {
+  const { deployment, redlock } = setUp();
+  await deployment.run(once(redlock, "a", KEEP, () => 1));
+  deployment.clock.after(20, () => deployment.roundTripsMs.fill(300));
+  deployment.clock.after(40, () => deployment.roundTripsMs.fill(10));
+  const calls = times(400, async (index) => {
+    await deployment.sleep(index * 2);
+    const request = new AbortController();
+    deployment.clock.after(100, () => request.abort());
+    return once(redlock, "a", { ...KEEP, signal: request.signal }, () => 2).then(
+      () => "hit",
+      () => "aborted",
+    );
+  });
+  const outcomes = await deployment.run(Promise.all(calls));
+  expect(outcomes).toContain("aborted");
+  expect(new Set(outcomes.slice(250))).toEqual(new Set(["hit"]));
+});
+
+it("forget gets its turn while the callers of its process pass on the lock for work that throws", async () => {
+  const { deployment, redlock, after } = setUp();
+  const fail = () => after(20, 0).then(() => Promise.reject(new Error("503")));
+  const calls = Promise.allSettled(times(50, () => once(redlock, "a", KEEP, fail)));
+  await deployment.clock.advance(100);
+  await deployment.run(forget(redlock, "a"));
+  expect(deployment.clock.now).toBeLessThan(250);
+  await deployment.run(calls);
+});
+
+it.each(["revoked", "newer", undefined])(
+  "300 calls of forget with a value take a few round trips if the result is %s",
+  async (stored) => {
+    const { deployment, redlock, count } = setUp();
+    if (stored) await deployment.run(once(redlock, "a", KEEP, () => stored));
+    const calls = times(300, () => forget(redlock, "a", { value: "revoked" }));
+    await deployment.run(Promise.all(calls));
+    expect(count.commands).toBeLessThan(15);
+    const { value } = await deployment.run(once(redlock, "a", KEEP, () => "new"));
+    expect(value).toBe(stored === "newer" ? "newer" : "new");
+  },
+);
+
+it("forget does not rely on a call that has looked for another value", async () => {
+  const { deployment, redlock } = setUp();
+  await deployment.run(once(redlock, "a", KEEP, () => 4));
+  await deployment.run(Promise.all([1, 2, 3, 4].map((value) => forget(redlock, "a", { value }))));
+  expect((await deployment.run(once(redlock, "a", KEEP, () => 5))).ran).toBe(true);
+});

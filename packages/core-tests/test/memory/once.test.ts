@@ -212,8 +212,9 @@ it.each([600, 1_200, 1_700, 5_000])(
 it('a runner that has lost its lease gets its stored value, also with onLost: "throw"', async () => {
   const { deployment, ask } = setUp();
   const work = () => deployment.sleep(500).then(() => "charged");
-  const options = { ttlMs: 100, autoExtend: false, onLost: "throw" };
-  expect(await ask(work, options).catch((error) => error)).toMatchObject({ value: "charged" });
+  const options = { ttlMs: 100, autoExtend: false, keepLostKeys: true, onLost: "throw" };
+  expect(await ask(work, options).catch((error) => error)).toEqual({ value: "charged", ran: true });
+  expect(await ask(() => "again")).toEqual({ value: "charged", ran: false });
 });
 
 it.each([
@@ -268,4 +269,13 @@ it("forget with a value completes a forget that has reached only a minority", as
   await deployment.clock.advance(5_000);
   await deployment.run(forget(without("s2"), "a", options));
   expect(await ask(() => "new", {}, without("s0"))).toEqual({ value: "new", ran: true });
+});
+
+it("the work runs at once after forget, even in the same millisecond", async () => {
+  const { deployment, redlock, ask } = setUp();
+  deployment.roundTripsMs.fill(0.05);
+  for (let run = 0; run < 20; run++) {
+    expect(await ask(() => run, { waitMs: 0 })).toEqual({ value: run, ran: true });
+    await deployment.run(forget(redlock, "a"));
+  }
 });

@@ -152,6 +152,7 @@ it("the built types declare nothing internal, so that an editor shows only what 
   // Public classes and functions are described with these.
   expect(hidden.sort()).toEqual([
     "AnyIfUnknown",
+    "AnyParts",
     "BaseElection",
     "ErrorByCode",
     "Holder",
@@ -161,6 +162,7 @@ it("the built types declare nothing internal, so that an editor shows only what 
     "JsonifiedMembers",
     "KeyOfData",
     "OptionalAsyncDisposable",
+    "PlainParts",
   ]);
 });
 

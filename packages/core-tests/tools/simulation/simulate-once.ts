@@ -132,7 +132,12 @@ export async function simulateOnce({
 
   async function runTask(redlock: core.Redlock): Promise<void> {
     await sleep(chance.odds(0.5) ? 0 : chance.between(0, 40));
-    if (chance.odds(0.25)) return callForget(redlock);
+    if (chance.odds(0.25)) {
+      await Promise.allSettled(
+        Array.from({ length: chance.whole(1, 3) }, () => callForget(redlock)),
+      );
+      return;
+    }
     const request = new AbortController();
     if (chance.odds(0.1)) clock.after(chance.between(0, 50), () => request.abort());
     const waitMs = chance.odds(0.3) ? chance.pick([0, 20]) : OPTIONS.waitMs;

@@ -133,7 +133,7 @@ function succeed({ engine, wait, policy }: Call, lease: LeaseState, attempts: nu
   const { events } = engine.nodeGroup;
   if (events.isHeard("acquired")) {
     const event = { resources: lease.resources, attempts, waitedMs: wait.waitedMs() };
-    events.emit("acquired", policy.hasResult?.() ? { ...event, isHit: true } : event);
+    events.emit("acquired", policy.isHit?.() ? { ...event, isHit: true } : event);
   }
   return lease;
 }

@@ -39,7 +39,10 @@ export interface RedlockEvents {
     readonly waitedMs: number;
     /** The holder's `owner` label, if known. */
     readonly owner: string | undefined;
-    /** True if a call of `once` has found a result, and needs no lock. This is no failure, whatever `code` says. */
+    /**
+     * True if the call has needed no lock: `once` has found a result, or `forget` has found that its `value` is gone.
+     * This is no failure, whatever `code` says.
+     */
     readonly isHit?: boolean;
   };
   /** A lease was extended. */

@@ -1,72 +1,78 @@
-import { describeRefusal } from "../acquire/acquire.ts";
 import { CancellableWait } from "../acquire/cancellable-wait.ts";
 import { UNRELEASED_KEY } from "../acquire/failed-attempt.ts";
 import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
-import type { RedlockEvents } from "../base/events.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
-import { type OnceCall, ROUNDS, retrySettings } from "./once-call.ts";
-import type { SharedRounds } from "./shared-rounds.ts";
-
-/** A call of `once` that looks for a result. */
-export interface Lookup extends OnceCall {
-  readonly shared: SharedRounds;
-}
+import { emitFailure, emitHit, type OnceCall, ROUNDS, retrySettings } from "./once-call.ts";
+import type { Finding } from "./shared-rounds.ts";
 
 /** Resolves with the payload on which a majority agrees, or with the lease under which to create one. */
-export async function findResult(call: Lookup): Promise<string | LeaseState> {
+export async function findResult(call: OnceCall): Promise<string | LeaseState> {
   const { lock, settings, shared } = call;
   const { records } = lock;
+  // The others get the answer even if this call aborts before it comes. Its successors may have as little time left.
+  records.onAgreed = (result) => shared.share(result);
   try {
     for (let round = 0; round < ROUNDS; round++) {
       const lease = await waitForResultOrLease(call, round === 0 ? settings : retrySettings(call));
-      if (lease && !shared.findResult()) {
+      if (lease && !getResult(call)) {
         const { newest } = records;
         if (!newest || !records.isResult(newest)) return lease;
         // Somebody may have been given this one, by nodes that do not answer now.
         lock.propose(lease, newest.payload, newest.untilMs);
       }
       if (lease) await lease.release();
-      const result = shared.findResult();
+      const result = getResult(call);
       if (!result) continue;
-      if (!lease) emitRefused(call, { code: "RESOURCE_HELD", owner: undefined, isHit: true });
+      if (!lease) emitHit(call);
       return result.payload;
     }
     throw lock.createStoreError();
   } catch (error) {
-    emitRefused(call, describeRefusal(error, settings));
+    emitFailure(call, error);
     throw error;
   }
+}
+
+/** The result that the call may return, from its own rounds or from those of another call. */
+function getResult({ lock: { records }, shared }: OnceCall): Finding | undefined {
+  return records.agreed ?? shared.accept((finding) => records.isResult(finding));
+}
+
+/** Whether the newest record is a result. If no majority has it yet, the next holder of the lock stores it again. */
+function expectsResult({ lock: { records }, shared }: OnceCall): boolean {
+  return records.isResult((shared.hasAsked ? records : shared.latestRecords)?.newest);
 }
 
 /** Resolves with a lease, or with undefined if a majority agrees on a result, or will soon. */
 async function waitForResultOrLease(
-  call: Lookup,
+  call: OnceCall,
   settings: Settings,
 ): Promise<LeaseState | undefined> {
-  const { shared } = call;
-  try {
-    return await acquire(call, settings, false).catch((error) => {
+  for (let lastAttempts = 0; ; lastAttempts++) {
+    try {
+      return await (lastAttempts === 0 ? acquire(call, settings, false) : attemptLast(call));
+    } catch (error) {
+      if (!isRefusal(call, error)) throw error;
       // Its time has ended in the local queue, but the nodes may have a result by now.
-      if (isRefusal(call, error) && !shared.hasAsked) return attemptLast(call);
-      throw error;
-    });
-  } catch (error) {
-    const isTaken = error instanceof ResourceHeldError || Object(error).cause === UNRELEASED_KEY;
-    if (isTaken && isRefusal(call, error) && shared.expectsResult) return undefined;
-    throw error;
+      if (lastAttempts === 0 && !call.shared.hasAsked) continue;
+      const isOwnKey = error.cause === UNRELEASED_KEY;
+      if ((isOwnKey || error instanceof ResourceHeldError) && expectsResult(call)) return undefined;
+      // The attempt has probably crossed the release of another call of this process.
+      if (!isOwnKey || lastAttempts >= 2) throw error;
+    }
   }
 }
 
 /** Attempts once, out of turn. The calls whose time ends together share one attempt, and so one transfer of the value. */
-async function attemptLast(call: Lookup): Promise<LeaseState | undefined> {
+async function attemptLast(call: OnceCall): Promise<LeaseState | undefined> {
   const { engine, settings, shared } = call;
   const { clock } = engine.nodeGroup;
   const wait = new CancellableWait(clock, Infinity, settings.signal, engine.activeWaits);
   try {
     for (let running = shared.lastAttempt; running; running = shared.lastAttempt) {
       const refusal = await wait.race(running.refusal);
-      if (shared.findResult()) return undefined;
+      if (getResult(call)) return undefined;
       if (refusal && shared.beganBefore(running)) throw copyRefusal(call, refusal);
     }
   } finally {
@@ -83,32 +89,25 @@ async function attemptLast(call: Lookup): Promise<LeaseState | undefined> {
 }
 
 function acquire(
-  { lock, shared }: Lookup,
+  call: OnceCall,
   settings: Settings,
   isTry: boolean,
 ): Promise<LeaseState | undefined> {
-  const hasResult = (): boolean => shared.findResult() !== undefined;
-  return lock.acquireUnlessFound(settings, { isTry, hasResult }, () => shared.noteAsking());
+  const hasResult = (): boolean => getResult(call) !== undefined;
+  const isHit = (): boolean => hasResult() || expectsResult(call);
+  return call.lock.acquireUnlessFound(settings, { isTry, hasResult, isHit });
 }
 
 /** Whether the call did not get the lock in its time. The reason of an abort can be such an error, too. */
-const isRefusal = ({ settings }: Lookup, error: unknown): error is RedlockError =>
+const isRefusal = ({ settings }: OnceCall, error: unknown): error is RedlockError =>
   (error instanceof ResourceHeldError || error instanceof QuorumUnreachableError) &&
   error !== settings.signal?.reason;
 
 /** Gives a call an error of its own for what the nodes have answered to another one. */
-function copyRefusal({ engine, lock }: Lookup, refusal: RedlockError): RedlockError {
+function copyRefusal({ engine, lock }: OnceCall, refusal: RedlockError): RedlockError {
   const { votes, cause } = refusal;
   if (refusal instanceof ResourceHeldError)
     return new ResourceHeldError(lock.resources, votes, refusal);
   const options = cause === undefined ? undefined : { cause };
   return new QuorumUnreachableError(lock.resources, votes, engine.nodeGroup.nodes.length, options);
-}
-
-function emitRefused(
-  { engine, lock }: Lookup,
-  refusal: Omit<RedlockEvents["refused"], "resources" | "waitedMs">,
-): void {
-  const waitedMs = lock.nowMs - lock.records.askedMs;
-  engine.nodeGroup.events.emit("refused", { resources: lock.resources, waitedMs, ...refusal });
 }

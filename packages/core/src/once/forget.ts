@@ -1,12 +1,23 @@
 import type { Redlock } from "../api/redlock.ts";
 import type { CallOptions } from "../base/options.ts";
+import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
-import { openCall, ROUNDS, retrySettings } from "./once-call.ts";
+import {
+  emitFailure,
+  emitHit,
+  type OnceCall,
+  openCall,
+  ROUNDS,
+  retrySettings,
+} from "./once-call.ts";
 import { matchValue } from "./payload.ts";
 import type { ResultLock } from "./result-lock.ts";
 
 /** A tombstone outlives the result that it hides by this time, so that a node that was away cannot bring that back. */
 const TOMBSTONE_MS = 86_400_000;
+
+/** Whether a payload has the value that is to be forgotten. */
+type Matches = (payload: string) => boolean;
 
 /** Options of {@link forget}. */
 export interface ForgetOptions extends CallOptions {
@@ -40,16 +51,42 @@ export async function forget(
   options?: ForgetOptions,
 ): Promise<void> {
   const { value, ...callOptions } = { ...options };
-  const call = openCall(redlock, key, callOptions);
   const matches = "value" in Object(options) ? matchValue(value) : undefined;
-  const { lock, settings } = call;
-  for (let round = 0; round < ROUNDS; round++) {
-    const lease = await lock.acquire(round === 0 ? settings : retrySettings(call));
-    const token = matches ? proposeIfMatching(lock, lease, matches) : proposeTombstone(lock, lease);
-    await lease.release();
-    if (token === undefined || lock.records.isOnMajority(token)) return;
+  const call = openCall("forget", redlock, key, callOptions);
+  const { lock, settings, shared } = call;
+  try {
+    for (let round = 0; round < ROUNDS; round++) {
+      const lease = await acquire(call, round === 0 ? settings : retrySettings(call), matches);
+      if (!lease) return;
+      const token = matches
+        ? proposeIfMatching(call, lease, matches)
+        : proposeTombstone(lock, lease);
+      await lease.release();
+      if (token === undefined || lock.records.isOnMajority(token)) return;
+    }
+    throw lock.createStoreError();
+  } finally {
+    shared.leave();
   }
-  throw lock.createStoreError();
+}
+
+/** Waits for the lock. Resolves with undefined if another call of `forget` has meanwhile found that the value is gone. */
+async function acquire(
+  call: OnceCall,
+  settings: Settings,
+  matches: Matches | undefined,
+): Promise<LeaseState | undefined> {
+  const { lock, shared } = call;
+  if (!matches) return lock.acquire(settings);
+  const hasResult = (): boolean => shared.accept(({ payload }) => !matches(payload)) !== undefined;
+  try {
+    const lease = await lock.acquireUnlessNeedless(settings, { hasResult });
+    if (!lease) emitHit(call);
+    return lease;
+  } catch (error) {
+    emitFailure(call, error);
+    throw error;
+  }
 }
 
 function proposeTombstone(lock: ResultLock, lease: LeaseState): number {
@@ -60,14 +97,15 @@ function proposeTombstone(lock: ResultLock, lease: LeaseState): number {
 
 /** Returns the token of the record that the release has to store, if it has to store one. */
 function proposeIfMatching(
-  lock: ResultLock,
+  { lock, shared }: OnceCall,
   lease: LeaseState,
-  matches: (payload: string) => boolean,
+  matches: Matches,
 ): number | undefined {
   const { newest } = lock.records;
-  if (!newest) return undefined;
-  if (matches(newest.payload)) return proposeTombstone(lock, lease);
-  if (lock.records.isOnMajority(newest.token)) return undefined;
+  if (newest && matches(newest.payload)) return proposeTombstone(lock, lease);
   // The other nodes may still have the value, and a majority of them would give it out again.
-  return lock.propose(lease, newest.payload, newest.untilMs);
+  if (newest && !lock.records.isOnMajority(newest.token))
+    return lock.propose(lease, newest.payload, newest.untilMs);
+  shared.share(newest ?? { payload: "", untilMs: 0 });
+  return undefined;
 }

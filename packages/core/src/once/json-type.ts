@@ -18,7 +18,7 @@ type JsonifiedMembers<Value> = Value extends string | number | boolean
       : Value;
 
 /** Only tuples are mapped. The compiler expands a mapped array at once, which never ends for a recursive type. */
-type JsonifiedArray<List extends readonly unknown[]> = List[number][] extends List
+type JsonifiedArray<List extends readonly unknown[]> = number extends List["length"]
   ? List extends unknown[]
     ? JsonifiedElement<List[number]>[]
     : readonly JsonifiedElement<List[number]>[]
@@ -33,12 +33,38 @@ type JsonifiedElement<Element> = unknown extends Element
 /** `Key`, unless its member is a method. */
 type KeyOfData<Key, Member> = Member extends (...args: never) => unknown ? never : Key;
 
+/** `Value` with `never` in place of each part that JSON changes. Renames no keys, so that type parameters stay visible. */
+type PlainParts<Value> = unknown extends Value
+  ? Value
+  : Value extends { toJSON(...args: never): unknown } | ((...args: never) => unknown)
+    ? never
+    : Value extends string | number | boolean
+      ? Value
+      : Value extends readonly unknown[]
+        ? readonly PlainParts<Exclude<Value[number], undefined>>[]
+        : Value extends object
+          ? { [Key in keyof Value]: PlainParts<Value[Key]> }
+          : Value;
+
 /**
- * `unknown` if JSON may change the type, and `never` if it does not. For a type parameter the compiler cannot decide it,
- * and then nothing is assignable to it either.
+ * `unknown` if JSON changes the type or a member of its union, and `never` if it does not. If the type contains a type
+ * parameter, the compiler cannot decide the two comparisons, and nothing is assignable to the result either.
  */
 export type IfChangedByJson<Value> = unknown extends Value
   ? unknown
-  : [Jsonified<Value>] extends [Value]
-    ? never
-    : unknown;
+  : Value extends unknown
+    ? [Value] extends [PlainParts<Value>]
+      ? never
+      : [Value] extends [AnyParts<Value>]
+        ? unknown
+        : never
+    : never;
+
+/** The same as `Value`, but the compiler can tell that only if it contains no type parameter. */
+type AnyParts<Value> = Value extends string | number | boolean | ((...args: never) => unknown)
+  ? Value
+  : Value extends readonly unknown[]
+    ? readonly AnyParts<Value[number]>[]
+    : Value extends object
+      ? { [Key in keyof Value]: AnyParts<Value[Key]> }
+      : Value;

@@ -1,10 +1,13 @@
+import { describeRefusal } from "../acquire/acquire.ts";
 import type { Engine } from "../acquire/engine.ts";
 import { checkRedlock } from "../api/calls.ts";
 import type { Redlock } from "../api/redlock.ts";
+import type { RedlockEvents } from "../base/events.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { checkOption, NAME } from "../base/validate.ts";
 import { ResultLock } from "./result-lock.ts";
+import { SharedRounds } from "./shared-rounds.ts";
 
 /** How often a call tries to store a record. A node refuses it if a waiter has been there meanwhile. */
 export const ROUNDS = 3;
@@ -14,14 +17,22 @@ export interface OnceCall {
   readonly engine: Engine;
   readonly settings: Settings;
   readonly lock: ResultLock;
+  readonly shared: SharedRounds;
 }
 
-/** Checks the arguments that `once` and `forget` have in common. */
-export function openCall(redlock: Redlock, key: string, options: UsingOptions): OnceCall {
+/** Checks the arguments that `once` and `forget` have in common. The call has to end with `shared.leave()`. */
+export function openCall(
+  method: "once" | "forget",
+  redlock: Redlock,
+  key: string,
+  options: UsingOptions,
+): OnceCall {
   checkRedlock(redlock);
   checkOption("key", key, NAME);
   const { engine, settings } = redlock["~open"]({ ...options, fencing: true, minHoldMs: 0 }, true);
-  return { engine, settings, lock: new ResultLock(engine, settings, key) };
+  const shared = new SharedRounds(engine, `${method} ${key}`);
+  const lock = new ResultLock(engine, settings, key, (records) => shared.noteAsking(records));
+  return { engine, settings, lock, shared };
 }
 
 /** The settings for further rounds: what is left of `waitMs`, but enough for another holder to store its record. */
@@ -31,4 +42,21 @@ export function retrySettings(
 ): Settings {
   const leastMs = 2 * roundTimeoutMs(engine.nodeGroup.nodes, settings);
   return { ...settings, waitMs: Math.max(leastMs, lock.records.askedMs + waitMs - lock.nowMs) };
+}
+
+/** Reports a call that has needed no lock. Released versions report it with this code, too. */
+export function emitHit(call: OnceCall): void {
+  emitRefused(call, { code: "RESOURCE_HELD", owner: undefined, isHit: true });
+}
+
+export function emitFailure(call: OnceCall, error: unknown): void {
+  emitRefused(call, describeRefusal(error, call.settings));
+}
+
+function emitRefused(
+  { engine, lock }: OnceCall,
+  refusal: Omit<RedlockEvents["refused"], "resources" | "waitedMs">,
+): void {
+  const waitedMs = lock.nowMs - lock.records.askedMs;
+  engine.nodeGroup.events.emit("refused", { resources: lock.resources, waitedMs, ...refusal });
 }

@@ -9,7 +9,6 @@ import type { IfChangedByJson, Jsonified } from "./json-type.ts";
 import { openCall } from "./once-call.ts";
 import { decodePayload } from "./payload.ts";
 import { runWork } from "./run-work.ts";
-import { SharedRounds } from "./shared-rounds.ts";
 
 /**
  * Options of {@link once}. It always uses `fencing`, and never `minHoldMs`.
@@ -104,12 +103,11 @@ export async function once<Value>(
   const { keepMs, fingerprint, ...usingOptions } = { ...options };
   if (typeof keepMs !== "function") checkOption("keepMs", keepMs, LEASE_MS);
   if (fingerprint !== undefined) checkOption("fingerprint", fingerprint, NAME);
-  const call = openCall(redlock, key, usingOptions);
-  const { engine, lock } = call;
+  const call = openCall("once", redlock, key, usingOptions);
+  const { engine, lock, shared } = call;
   const run = async (): Promise<OnceResult<unknown>> => {
-    const shared = new SharedRounds(engine, key, lock.records);
     try {
-      const found = await findResult({ ...call, shared });
+      const found = await findResult(call);
       const ran = typeof found !== "string";
       const text = ran ? await runWork(call, found, { keepMs, fingerprint }, work) : found;
       const payload = decodePayload(text);

@@ -15,6 +15,8 @@ export class Records {
   readonly #byToken = new Map<number, { record: ResultRecord; readonly nodes: Set<string> }>();
   readonly #quorum: number;
   readonly askedMs: number;
+  /** Called when an answer shows that a majority has stored a result. */
+  onAgreed: ((result: ResultRecord) => void) | undefined;
 
   constructor(nodes: number, askedMs: number) {
     this.#quorum = quorumSize(nodes);
@@ -46,10 +48,12 @@ export class Records {
     if (record.untilMs < known.record.untilMs) known.record = record;
     known.nodes.add(node);
     this.#byToken.set(record.token, known);
+    const { agreed } = this;
+    if (agreed) this.onAgreed?.(agreed);
   }
 
   /** Whether the record has a result that had not expired when the call began. */
-  isResult(record: ResultRecord | undefined): boolean {
+  isResult(record: Pick<ResultRecord, "payload" | "untilMs"> | undefined): boolean {
     return !!record?.payload && record.untilMs > this.askedMs;
   }
 

@@ -13,7 +13,7 @@ import type { Claim } from "../quorum/claim.ts";
 import type { Contents, Primitive } from "../quorum/primitive.ts";
 import { MAX_GROWTH } from "../waiting/constants.ts";
 import { Records, type ResultRecord } from "./records.ts";
-import { STORE, withRecord } from "./result-scripts.ts";
+import { type Grants, STORE, withRecord } from "./result-scripts.ts";
 
 /** The prefix that makes a lock's key the key of its record. */
 const RECORD_PREFIX = "result-00gd0:";
@@ -31,11 +31,14 @@ export class ResultLock {
   readonly records: Records;
   readonly #engine: Engine;
   readonly #mutex: MutexPrimitive;
+  readonly #onAsk: (records: Records) => void;
   #lastProposer: Claim | undefined;
   /** What each lease stores with its release, by its value. */
   readonly #proposals = new Map<string, { record: ResultRecord; args: readonly string[] }>();
 
-  constructor(engine: Engine, settings: Settings, key: string) {
+  /** @param onAsk - Called before each attempt, for each node. */
+  constructor(engine: Engine, settings: Settings, key: string, onAsk: (records: Records) => void) {
+    this.#onAsk = onAsk;
     this.resources = Object.freeze([`once:${key}`]);
     this.#engine = engine;
     this.#mutex = new MutexPrimitive(this.resources, settings);
@@ -48,22 +51,18 @@ export class ResultLock {
 
   /** Waits for the lock, whatever the records say. */
   acquire(settings: Settings): Promise<LeaseState> {
-    return acquire(this.#engine, this.#primitive(false), settings);
+    return acquire(this.#engine, this.#primitive("always"), settings);
   }
 
-  /**
-   * Waits for the lock, or resolves with undefined as soon as the policy has a result.
-   *
-   * @param onAsk - Called before each command that reads a record.
-   */
-  acquireUnlessFound(
-    settings: Settings,
-    policy: LookupPolicy,
-    onAsk: () => void,
-  ): Promise<LeaseState | undefined> {
-    const primitive = this.#lookupPrimitive(onAsk);
+  /** The same, but resolves with undefined if the policy finds that the call needs no lock any more. */
+  acquireUnlessNeedless(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
+    return acquire(this.#engine, this.#primitive("always"), settings, policy);
+  }
+
+  /** Waits for the lock as a caller of `once`, or resolves with undefined as soon as the policy has a result. */
+  acquireUnlessFound(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
     const retryDelayMs = Math.min(settings.retryDelayMs, TAIL_MS / MAX_GROWTH / 4);
-    return acquire(this.#engine, primitive, { ...settings, retryDelayMs }, policy);
+    return acquire(this.#engine, this.#lookupPrimitive(), { ...settings, retryDelayMs }, policy);
   }
 
   /** Lets the release of the lease store a record. Returns its token. */
@@ -95,25 +94,24 @@ export class ResultLock {
    * At first, nodes that have a result grant nothing, which saves the undo. If the call goes on although it has seen a
    * result, only a minority has that. It has to be stored again or overruled, and that takes the lock.
    */
-  #lookupPrimitive(onAsk: () => void): Primitive {
-    const yields = !this.records.hasAnyResult;
-    const primitive = this.#primitive(yields);
+  #lookupPrimitive(): Primitive {
+    const { key } = this.#mutex;
+    const grants = this.records.hasAnyResult ? "always" : "without result";
     return {
-      ...primitive,
+      ...this.#primitive(grants),
       // In one queue, `forget` and a runner that stores again would wait behind all callers, and hits behind them.
-      queues: [`${primitive.key}\0results`],
-      acquire: (...args) => {
-        onAsk();
-        return primitive.acquire(...args);
-      },
+      queues: [`${key}\0results`],
+      // Those two go first. Otherwise callers whose work throws would pass the lock on among themselves for ever.
+      acquire: (...args) =>
+        this.#ask(this.#engine.queue.hasWaiters(key) ? "never" : grants, ...args),
       retry: () => ({
-        primitive: this.#lookupPrimitive(onAsk),
-        isImmediate: yields && this.records.hasAnyResult,
+        primitive: this.#lookupPrimitive(),
+        isImmediate: grants === "without result" && this.records.hasAnyResult,
       }),
     };
   }
 
-  #primitive(yields: boolean): Primitive {
+  #primitive(grants: Grants): Primitive {
     const mutex = this.#mutex;
     return {
       ...mutex,
@@ -121,8 +119,7 @@ export class ResultLock {
       lines: [],
       wakesAll: true,
       label: "once",
-      acquire: (node, contents, ms) =>
-        this.#withRecord(node, mutex.acquire(node, contents, ms), yields),
+      acquire: (...args) => this.#ask(grants, ...args),
       // A second round for the fencing token may reach another majority.
       extend: (node, contents, ms) => this.#withRecord(node, mutex.extend(node, contents, ms)),
       repair: (...args) => mutex.repair(...args),
@@ -132,11 +129,20 @@ export class ResultLock {
     };
   }
 
-  #withRecord(node: RedisNode, { lua, keys, args }: ScriptCall, yields = false): ScriptCall {
+  #ask(grants: Grants, node: RedisNode, contents: Contents, ms: number): ScriptCall {
+    this.#onAsk(this.records);
+    return this.#withRecord(node, this.#mutex.acquire(node, contents, ms), grants);
+  }
+
+  #withRecord(
+    node: RedisNode,
+    { lua, keys, args }: ScriptCall,
+    grants: Grants = "always",
+  ): ScriptCall {
     return {
       lua: withRecord(lua),
       keys: [...keys, siblingKey(node, RECORD_PREFIX, this.#mutex.key)],
-      args: [...args, yields ? "yield" : "run"],
+      args: [...args, grants],
       parse: (...reply) => this.#parse(...reply),
     };
   }

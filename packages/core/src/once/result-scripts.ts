@@ -11,21 +11,26 @@ local record = redis.call('GET', recordKey)
 local space = record and record:find(' ', 1, true)
 `;
 
+/** When a node runs the script of the mutex. Otherwise it only reads the record, and denies the lock. */
+export type Grants = "always" | "without result" | "never";
+
 /**
  * Lets a script of the mutex also read the record.
  *
- * KEYS and ARGV: those of the script, then the record, and `yield` to do nothing while it has a result.
+ * KEYS and ARGV: those of the script, then the record, and one of {@link Grants}.
  * Reply: that of the script, after `<ttl ms> <record>` and a line feed if there is a record.
  */
 export const withRecord: (lua: string) => string = /* @__PURE__ */ memoize(
-  (lua) => `${READ_RECORD}local yields = table.remove(ARGV) == 'yield'
+  (lua) => `${READ_RECORD}local grants = table.remove(ARGV)
 local function run()
 ${lua}
 end
-if not record then return run() end
+if not record then return grants == 'never' and 0 or run() end
 local ttl = redis.call('PTTL', recordKey)
-local tail = tonumber(record:sub(space + 1, record:find(' ', space + 1, true) - 1))
-local reply = yields and ttl > tail and 0 or run()
+local tailEnd = record:find(' ', space + 1, true)
+local hasResult = tailEnd < #record and ttl > tonumber(record:sub(space + 1, tailEnd - 1))
+local isDenied = grants == 'never' or grants == 'without result' and hasResult
+local reply = isDenied and 0 or run()
 return type(reply) == 'table' and reply or string.format('%.0f ', ttl) .. record .. '\\n' .. reply`,
 );
 

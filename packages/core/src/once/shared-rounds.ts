@@ -2,6 +2,9 @@ import type { Engine } from "../acquire/engine.ts";
 import type { RedlockError } from "../base/errors.ts";
 import type { Records, ResultRecord } from "./records.ts";
 
+/** What a call has found on a majority of the nodes. */
+export type Finding = Pick<ResultRecord, "payload" | "untilMs">;
+
 /** An attempt that one call makes for several calls whose time is over. */
 export interface LastAttempt {
   /** How many calls had begun before it. */
@@ -10,13 +13,13 @@ export interface LastAttempt {
   readonly refusal: Promise<RedlockError | undefined>;
 }
 
-/** The running calls of `once` for one key. */
+/** The running calls of `once`, or of `forget`, for one key. */
 interface Group {
   running: number;
   /** How many calls have begun. Two calls can begin at the same time by the clock, but not by this count. */
   begun: number;
-  /** A result that a call has found, and how many calls had begun before that call first asked the nodes. */
-  found?: { readonly result: ResultRecord; readonly begun: number };
+  /** What a call has found, and how many calls had begun before that call first asked the nodes. */
+  shared?: { readonly finding: Finding; readonly begun: number };
   /** What the call that has asked most recently has seen. */
   latestRecords?: Records;
   lastAttempt?: LastAttempt | undefined;
@@ -26,35 +29,33 @@ interface Group {
 const groupsByEngine = /* @__PURE__ */ new WeakMap<Engine, Map<string, Group>>();
 
 /**
- * What one call of `once` learns from the other calls for its key. They wait in the local queue, and only the first one
- * asks the nodes. When the turn of a call comes, it accepts the result of another call without a command, if all
- * rounds of that call were sent after this one began. An earlier round may have missed a `forget` of another process.
+ * What one call learns from the other calls of its group. They wait in the local queue, and only the first one asks the
+ * nodes. When the turn of a call comes, it accepts what another call has found without a command, if all rounds of that
+ * call were sent after this one began. An earlier round may have missed what another process has stored.
  */
 export class SharedRounds {
   readonly #groups: Map<string, Group>;
-  readonly #key: string;
+  readonly #name: string;
   readonly #group: Group;
-  readonly #records: Records;
   /** This call's place in the count `begun`, from 1. */
   readonly #number: number;
   /** How many calls had begun when this one first asked the nodes. */
   #begunAtAsking: number | undefined;
-  #result: ResultRecord | undefined;
+  #accepted: Finding | undefined;
 
-  /** Joins the calls for `key`, until `leave` is called. */
-  constructor(engine: Engine, key: string, records: Records) {
+  /** Joins the group with this name, until `leave` is called. */
+  constructor(engine: Engine, name: string) {
     this.#groups = groupsByEngine.get(engine) ?? new Map();
     groupsByEngine.set(engine, this.#groups);
-    this.#key = key;
-    this.#group = this.#groups.get(key) ?? { running: 0, begun: 0 };
-    this.#groups.set(key, this.#group);
-    this.#records = records;
+    this.#name = name;
+    this.#group = this.#groups.get(name) ?? { running: 0, begun: 0 };
+    this.#groups.set(name, this.#group);
     this.#group.running++;
     this.#number = ++this.#group.begun;
   }
 
   leave(): void {
-    if (--this.#group.running === 0) this.#groups.delete(this.#key);
+    if (--this.#group.running === 0) this.#groups.delete(this.#name);
   }
 
   /** Whether this call has asked the nodes itself. */
@@ -62,22 +63,28 @@ export class SharedRounds {
     return this.#begunAtAsking !== undefined;
   }
 
-  /** Call it before each command that reads a record. */
-  noteAsking(): void {
+  get latestRecords(): Records | undefined {
+    return this.#group.latestRecords;
+  }
+
+  /** Call it before each command whose answer goes into `records`. */
+  noteAsking(records: Records): void {
     this.#begunAtAsking ??= this.#group.begun;
-    this.#group.latestRecords = this.#records;
+    this.#group.latestRecords = records;
   }
 
-  /** The result that this call may return. If its own rounds have found one, the other calls get that, too. */
-  findResult(): ResultRecord | undefined {
-    this.#result ??= this.#shareOwnResult() ?? this.#acceptSharedResult();
-    return this.#result;
+  /** Gives the other calls what this one has found, unless they have something from later rounds. */
+  share(finding: Finding): void {
+    const begun = this.#begunAtAsking ?? 0;
+    if (begun >= (this.#group.shared?.begun ?? 0)) this.#group.shared = { finding, begun };
   }
 
-  /** Whether the newest record is a result. If no majority has it yet, the next holder of the lock stores it again. */
-  get expectsResult(): boolean {
-    const records = this.hasAsked ? this.#records : this.#group.latestRecords;
-    return this.#records.isResult(records?.newest);
+  /** What another call has found, if this one may rely on it and can use it. Later calls return the same. */
+  accept(isUsable: (finding: Finding) => boolean): Finding | undefined {
+    const { shared } = this.#group;
+    if (shared && this.beganBefore(shared) && isUsable(shared.finding))
+      this.#accepted ??= shared.finding;
+    return this.#accepted;
   }
 
   beganBefore(rounds: { readonly begun: number }): boolean {
@@ -98,18 +105,5 @@ export class SharedRounds {
         group.lastAttempt = undefined;
       }),
     };
-  }
-
-  #shareOwnResult(): ResultRecord | undefined {
-    const result = this.#records.agreed;
-    const begun = this.#begunAtAsking ?? 0;
-    if (result && begun >= (this.#group.found?.begun ?? 0)) this.#group.found = { result, begun };
-    return result;
-  }
-
-  #acceptSharedResult(): ResultRecord | undefined {
-    const { found } = this.#group;
-    const isValid = found && this.beganBefore(found) && this.#records.isResult(found.result);
-    return isValid ? found.result : undefined;
   }
 }

@@ -53,6 +53,11 @@ export class LocalQueue {
     queue.arrival = undefined;
   }
 
+  /** Whether a call wants this resource and does not hold it yet. */
+  hasWaiters(name: string): boolean {
+    return (this.#queues.get(name)?.waiting.size ?? 0) > 0;
+  }
+
   /** How many other calls wait in the longest of its queues. */
   countOthers({ primitive }: QueueEntry): number {
     return (

@@ -153,3 +153,35 @@ export async function keepMsAsFunction() {
   await once(redlock, "a", { keepMs: (token) => token.text }, fetchToken);
   await forget(redlock, "a", { value: undefined, waitMs: 0 });
 }
+
+type Outcome<Value> = { value: Value } | { error: string };
+
+export async function genericMembers<Value>(
+  load: () => Value,
+  attempt: () => Outcome<Value>,
+): Promise<Value[]> {
+  const boxed = await once(redlock, "a", KEEP, () => ({ data: load() }));
+  const dated = await once(redlock, "a", KEEP, () => ({ data: load(), at: new Date() }));
+  const { value: outcome } = await once(redlock, "a", KEEP, attempt);
+  return [boxed.value.data, dated.value.data, "error" in outcome ? load() : outcome.value];
+}
+
+type Sum = number | [Sum, Sum];
+declare class Secretive {
+  private secret: string;
+  id: number;
+}
+
+export async function unusualTypes() {
+  expectType<Sum>()(once(redlock, "a", KEEP, returning<Sum>()));
+  expectType<Secretive>()(once(redlock, "a", KEEP, returning<Secretive>()));
+  expectType<StoredRow[]>()(once(redlock, "a", KEEP, returning<Row[] & { count: number }>()));
+  const { value } = await once(
+    redlock,
+    "a",
+    KEEP,
+    returning<{ id: number } | { id: number; at: Date }>(),
+  );
+  // @ts-expect-error It is a string, also in only one member of a union.
+  if ("at" in value) value.at.getTime();
+}
