@@ -32,9 +32,16 @@ export function assertAllHeld(leases: readonly Lease[]): void {
   for (const lease of leases) if (peekRemainingMs(lease) === 0) lease.assertHeld();
 }
 
-/** The signal of `inner` aborts with those of `outer`. So a program that has seen it abort has watched these, too. */
+/** The signal of `inner` aborts with those of `outer`. So a program that watches it has seen those that have aborted. */
 export function passOnWatching(inner: Lease, outer: readonly Lease[]): void {
-  const { notice } = getState(inner);
-  if (!notice.isSignalWatched || !notice.signal.aborted) return;
-  for (const lease of outer) getState(lease).notice.watchSignal();
+  if (!getState(inner).notice.isSignalWatched) return;
+  for (const lease of outer) if (peekSignal(lease).aborted) getState(lease).notice.watchSignal();
+}
+
+/** A call that throws the reason of a lease's signal shows the program that signal. */
+export function noteThrown(error: unknown, leases: readonly Lease[]): void {
+  for (const lease of leases) {
+    const { aborted, reason } = peekSignal(lease);
+    if (aborted && reason === error) getState(lease).notice.watchSignal();
+  }
 }

@@ -9,7 +9,13 @@ import {
 } from "@redlatch/core";
 import { type Context, findHold, inherit } from "./context.ts";
 import { Hold, type WaitOptions } from "./hold.ts";
-import { assertAllHeld, passOnWatching, peekRemainingMs, peekSignal } from "./outer-lease.ts";
+import {
+  assertAllHeld,
+  noteThrown,
+  passOnWatching,
+  peekRemainingMs,
+  peekSignal,
+} from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
 
 /** `using` and `tryUsing` of a Redlock, for calls that may be nested. */
@@ -123,6 +129,9 @@ class Reentrant {
           : await this.#acquire(call, { ...options, signal: combineSignals(signal, leases) });
       if (onLost === "throw") assertAllHeld(leases);
       return result;
+    } catch (error) {
+      noteThrown(error, leases);
+      throw error;
     } finally {
       for (const hold of held.values()) hold.giveBack();
     }

@@ -23,7 +23,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const outliveTtl = () => vi.advanceTimersByTimeAsync(TTL_MS + 100);
 
 it.each(KINDS)("a %s that has expired unseen is reported at its release", async (kind) => {
@@ -127,6 +126,16 @@ describe("under reentrant", () => {
     ["with onLost", (locks) => locks.using("a", { onLost: "throw" }, () => {})],
     ["that has watched a lease of its own", (locks) => locks.using(["a", "b"], (b) => b.signal)],
     [
+      "that has seen its own signal abort",
+      (locks) => {
+        const request = new AbortController();
+        return locks.using(["a", "b"], { signal: request.signal }, async ({ signal }) => {
+          request.abort();
+          return signal.aborted;
+        });
+      },
+    ],
+    [
       "that is skipped",
       (locks) => Promise.all([locks.using("a", () => {}), locks.tryUsing("a", () => {})]),
     ],
@@ -155,27 +164,45 @@ describe("under reentrant", () => {
       expect(warn).not.toHaveBeenCalled();
     },
   );
+
+  it("nothing is printed if a nested call that waits for a further resource throws the loss", async () => {
+    const locks = reentrant(redlock);
+    await new Redlock([node]).acquire("b");
+    const nest = () => locks.using(["a", "b"], () => {}).catch((error) => error);
+    const [error] = await locks.using("a", () => Promise.all([nest(), loseOuterLease()]));
+    expect(error).toMatchObject({ code: "LEASE_LOST" });
+    expect(warn).not.toHaveBeenCalled();
+  });
 });
 
 describe.each([
   ["an Election", () => new Election(redlock, "a")],
   ["a CounterElection", () => new CounterElection(node, "a")],
 ])("in %s", (_, createElection) => {
-  /** Runs one term, whose node dies at once, and returns the warnings of the term's end. */
+  const getWarnings = () => warn.mock.calls.flat().filter((line) => line.includes("leadership"));
+
+  /** Runs one term, whose node dies at once and whose work never ends, and returns the warnings of the term's end. */
   async function lead(election: Election | CounterElection, watch: LeaderWork): Promise<unknown[]> {
-    const work: LeaderWork = async (leadership) => {
-      node.kill();
-      await sleep(60_000);
+    election.run(async (leadership) => {
       await watch(leadership);
-    };
-    const running = election.run(work, { once: true });
+      node.kill();
+      await new Promise(() => {});
+    });
     await vi.advanceTimersByTimeAsync(120_000);
-    await running;
-    return warn.mock.calls.flat().filter((line) => line.includes("leadership.signal"));
+    return getWarnings();
   }
 
-  it("work that outlasts its term unseen is reported", async () => {
+  it("work that outlasts its term unseen is reported while it runs", async () => {
     expect(await lead(createElection(), () => {})).toHaveLength(1);
+  });
+
+  it("blocking work that outlasts its term unseen is reported when it ends", async () => {
+    const block = () => void vi.setSystemTime(Date.now() + 60_000);
+    await Promise.all([
+      createElection().run(block, { once: true }),
+      vi.advanceTimersByTimeAsync(60_000),
+    ]);
+    expect(getWarnings()).toHaveLength(1);
   });
 
   it("nothing is printed of a term if its work reads the signal", async () => {

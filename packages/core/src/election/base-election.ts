@@ -208,11 +208,13 @@ export abstract class BaseElection {
     progress();
     this.#leaderTerm = leaderTerm;
     this.#events.emit("elected", { term });
+    let isWatched = false;
     const removeDeposed = onAbort(ended, () => {
+      // A leader's work is often a loop that never ends.
+      if (!isWatched) this.#warnIfLost(leaderTerm);
       this.#events.emit("deposed", { term, reason: ended.reason });
     });
     const removeAbort = signal && onAbort(signal, () => leaderTerm.abort(signal.reason));
-    let isWatched = false;
     const leadership: Leadership = {
       term,
       get signal() {
@@ -228,6 +230,7 @@ export abstract class BaseElection {
       if (!isStop(error, ended)) throw error;
     } finally {
       removeAbort?.();
+      // Work that blocks the event loop may have outlasted its term before any timer could tell.
       if (!isWatched) this.#warnIfLost(leaderTerm);
       // Stops what the work has left running.
       leaderTerm.abort();
