@@ -263,6 +263,9 @@ export class Redlock<Fencing extends boolean = boolean> {
    * declare const server: Server;
    * declare const redlock: Redlock;
    * process.once("SIGTERM", async () => {
+   *   // The server waits for its connections, so these must not stay open for further requests.
+   *   server.keepAliveTimeout = 1;
+   *   server.prependListener("request", (_, response) => response.setHeader("Connection", "close"));
    *   const stopped = new Promise((resolve) => server.close(resolve));
    *   await Promise.race([stopped, sleep(10_000)]);
    *   await redlock.close({ drain: true });
