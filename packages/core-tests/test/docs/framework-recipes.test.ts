@@ -167,12 +167,17 @@ it("at SIGTERM the Express recipe finishes every kind of running request, althou
     expect((await other.inspect(resource)).verdict).toBe("free");
 });
 
-it("the Express recipe ends after its time limit although a request never ends", async () => {
+it("the Express recipe ends after its time limit although a request never ends, and answers one that still waits", async () => {
+  const lease = await other.acquire("invoice:7", { autoExtend: true });
+  onTestFinished(async () => void (await lease.release()));
   const { server, post, untilStarted } = await startExpressWithRoutes(100);
   const endless = post("/work/endless/1");
+  const waiting = post("/invoices/7/charge");
   await untilStarted(1);
+  await expect.poll(async () => (await other.inspect("invoice:7")).waiters).toBe(1);
   expect(await end(server)).toEqual({ complaints: "", code: 0 });
   expect(await endless).toBe("ECONNRESET");
+  expect(await waiting).toBe(503);
 });
 
 it.each([
@@ -195,4 +200,23 @@ it.each([
   expect(await ended).toMatchObject({ code: 0 });
   expect(performance.now() - startMs).toBeLessThan(15_000);
   expect(await job.isCompleted()).toBe(isReleased);
+});
+
+it("the BullMQ recipe marks a job as completed that finishes after the time limit", async () => {
+  const queue = new Queue("late-invoices", { connection: { url } });
+  onTestFinished(() => queue.close());
+  const untilClose = 'await new Promise((end) => lease.signal.addEventListener("abort", end));';
+  const edit = (code: string) =>
+    setTimeLimit(code, 100)
+      .replace('"invoices"', '"late-invoices"')
+      .replace("lease.assertHeld();", untilClose)
+      // On a busy machine, BullMQ may need longer.
+      .replace("sleep(1_000)", "sleep(30_000)");
+  program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], {
+    REDIS_URL: url,
+  });
+  const job = await queue.add("charge", { customer: "di" });
+  await once(program.stdout, "data");
+  expect(await end(program)).toEqual({ complaints: "", code: 0 });
+  expect(await job.getState()).toBe("completed");
 });
