@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
@@ -82,9 +83,18 @@ it.concurrent("a job that survives SIGHUP can leave a daemon behind", async () =
   const state = await findStateAfter(start(redlatch("run"), `${job}; true`), async (script) => {
     process.kill(script.pid, "SIGHUP");
     await script.hears(/hung up/);
+    // Longer than --grace.
+    await sleep(400);
     script.touch("go");
   });
   expect(state).toBe("running");
+});
+
+it.concurrent("a job that answers SIGINT with exit code 0 leaves no step behind", async () => {
+  const step = STEP.replace("IGNORE", "DEFAULT");
+  const job = `trap 'exit 0' INT; ${step} echo working; ${waitFor("go")}`;
+  const script = start(`node "$CLI" run --grace 3s "$NAME" --`, job);
+  expect(await findStateAfter(script, signalGroup("SIGINT"))).toBe("gone");
 });
 
 it.concurrent("the watchdog ends a step whose parent has died of an earlier SIGTERM", async () => {

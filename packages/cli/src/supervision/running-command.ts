@@ -47,6 +47,8 @@ export class RunningCommand {
   readonly #killed = new AbortController();
   #killTimer: NodeJS.Timeout | undefined;
   #isStopped = false;
+  /** When the last signal has arrived that may end the job. */
+  #signalledMs = -Infinity;
   /** The processes that were passed a SIGTERM. Its sender decides how long they may take. */
   #draining: readonly number[] = [];
 
@@ -136,7 +138,10 @@ export class RunningCommand {
 
   async #forward(signal: StopSignal, group: GroupSignals | undefined): Promise<void> {
     const { foreground } = this.#settings;
-    if (signal !== "SIGUSR1" && signal !== "SIGUSR2") this.#members.beginStop();
+    if (signal !== "SIGUSR1" && signal !== "SIGUSR2") {
+      this.#signalledMs = performance.now();
+      this.#members.beginStop();
+    }
     if (signal === "SIGTERM") await this.#drain(group);
     // SIGUSR1 is a message for the command, and would end its children.
     else if (!foreground && signal !== "SIGUSR1") this.#passOn(signal);
@@ -193,9 +198,9 @@ export class RunningCommand {
     const { signal: killed } = this.#killed;
     // A signal for the whole group may be reported after the exit that it has caused.
     await afterPendingSignals();
-    // A command that succeeds after SIGHUP or Ctrl-C was not stopped by it, and may leave daemons behind.
-    if (exitCode === 0 && !this.#isStopped && this.#draining.length === 0)
-      this.#members.cancelStop();
+    // A command that works on after SIGHUP or Ctrl-C and succeeds was not stopped, and may leave daemons behind.
+    const hasWorkedOn = exitCode === 0 && performance.now() - this.#signalledMs > graceMs;
+    if (hasWorkedOn && !this.#isStopped && this.#draining.length === 0) this.#members.cancelStop();
     if (this.#draining.length > 0)
       await tree.endsWhile(
         () => !killed.aborted,
