@@ -20,8 +20,7 @@ const STEP = `perl -MPOSIX -e 'setsid; $SIG{TERM} = "IGNORE"; print "process $$\
   close STDOUT; close STDERR; sleep 60' &`;
 /** The same without a parent. */
 const DAEMON = `(${STEP})`;
-/** In the foreground, redlatch looks at the job only from time to time. */
-const WORK = "sleep 1; echo working; sleep 60";
+const WORK = "echo working; sleep 60";
 
 type End = (script: RunningScript) => unknown;
 const signalGroup =
@@ -63,6 +62,8 @@ if (isLinux) {
       const daemon = DAEMON.replace("process", "daemon");
       const script = start(redlatch(words), `${daemon}; ${STEP} ${WORK}`);
       const daemonPid = Number(await script.hears(/(?<=daemon )\d+/));
+      // In the foreground, redlatch looks at the job only from time to time.
+      if (words.includes("--foreground")) await script.hears(/process/).then(() => sleep(1_500));
       expect(await findStateAfter(script, end)).toBe("gone");
       expect(processState(daemonPid)).toBe("running");
       process.kill(daemonPid, "SIGKILL");
