@@ -5,7 +5,7 @@ import { processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { folder } from "./bundle.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
-import { type RunningScript, startScript } from "./start-script.ts";
+import { type RunningScript, startScript, waitFor } from "./start-script.ts";
 
 let locks: LockServers;
 beforeAll(async () => {
@@ -15,7 +15,8 @@ afterAll(() => locks?.stop());
 
 /**
  * Only root can start a process of another user. So this module takes the kernel's place in redlatch and its watchdog:
- * it refuses signals for the process whose ID is in the file `foreign`. That process leads its own group.
+ * it refuses signals for the process whose ID is in the file `foreign`. That process leads its own group,
+ * unless the job runs in the foreground.
  */
 const refuseSignals = join(folder, "refuse-signals.cjs");
 writeFileSync(
@@ -36,21 +37,27 @@ writeFileSync(
 const STEP = `perl -e 'setpgrp; open FILE, ">foreign"; print FILE $$; close FILE;
   print "step $$\\n"; close STDOUT; close STDERR; sleep 60'`;
 
+const environment = (): object => ({
+  ...locks.environment,
+  NODE_OPTIONS: `--require "${refuseSignals}"`,
+});
+
 const start = (words: string, job: string): RunningScript =>
-  startScript(`exec node "$CLI" ${words} --grace 300ms "$NAME" -- ./job`, job, {
-    ...locks.environment,
-    NODE_OPTIONS: `--require "${refuseSignals}"`,
-  });
+  startScript(`exec node "$CLI" ${words} --grace 300ms "$NAME" -- ./job`, job, environment());
 
 const findStep = async ({ hears }: RunningScript): Promise<number> =>
   Number(await hears(/(?<=step )\d+/));
 
 const LEFT_BEHIND = `${STEP} & until [ -s foreign ]; do sleep 0.1; done; exit 3`;
+/** As under sudo, it stays in the group and shows no mark. It has lost its parent before redlatch can see it. */
+const ORPHAN = `sleep 0.2; (env -u REDLATCH_JOBS ${STEP.replace("setpgrp; ", "")} &)
+  until [ -s foreign ]; do sleep 0.1; done; exit 3`;
 
 it.concurrent.each([
   ["a step at --max-time", "run --max-time 2s", `${STEP}; true`, undefined, 124],
   ["the command at --max-time", "run --max-time 2s", `exec ${STEP}`, undefined, 124],
   ["a step after the command", "elect", LEFT_BEHIND, undefined, 3],
+  ["an orphan in the foreground", "run --foreground", ORPHAN, undefined, 3],
   ["a step after SIGTERM", "run", `${STEP}; true`, "SIGTERM", 143],
 ])("redlatch keeps the lock while it cannot end %s", async (_, words, job, signal, status) => {
   const script = start(words, job);
@@ -78,6 +85,16 @@ it.concurrent.each([
   });
   expect(processState(step)).toBe("running");
   process.kill(step, "SIGKILL");
+});
+
+it.concurrent("redlatch does not wait for an orphan of another user that reads its output", async () => {
+  const reader = `{ sleep 0.05; sh -c 'echo $$ >foreign; exec cat' <&0 & }`;
+  const script = startScript(
+    `{ ${waitFor("foreign")}; exec node "$CLI" run --foreground "$NAME" -- echo done; } | ${reader}`,
+    "",
+    environment(),
+  );
+  expect((await script.ended).text).toBe("done\n");
 });
 
 // Other systems have no flock.

@@ -1,5 +1,10 @@
 import { setImmediate as afterPendingSignals, setTimeout as sleep } from "node:timers/promises";
-import { listProcesses, type ProcessEntry, SHOWS_SESSIONS } from "./process-table.ts";
+import {
+  listProcesses,
+  type ProcessEntry,
+  refusesSignals,
+  SHOWS_SESSIONS,
+} from "./process-table.ts";
 
 const SHORTEST_PAUSE_MS = 100;
 /** How much of a core `follow` may use. The table of a large machine takes long to read. */
@@ -11,8 +16,21 @@ export interface JobIdentity {
   readonly mark: string;
   /** The ID of the command, once it has started. In the background it is also the ID of the job's session. */
   readonly pid?: number | undefined;
-  /** The session of a job in the foreground. It also contains other processes of the terminal. */
-  readonly sharedSession?: number | undefined;
+  readonly shared?: SharedOrigin | undefined;
+}
+
+/** The session and group in which a job in the foreground begins. They also contain other processes of the terminal. */
+interface SharedOrigin extends Pick<ProcessEntry, "session" | "group"> {
+  /** The processes that were in the group before the job, such as the rest of a pipeline. */
+  readonly neighbours: readonly number[];
+}
+
+/** Call it before the command starts. */
+export function findSharedOrigin(): SharedOrigin | undefined {
+  const all = listProcesses();
+  const own = all.find(({ pid }) => pid === process.pid);
+  const neighbours = all.filter(({ group }) => group === own?.group).map(({ pid }) => pid);
+  return own && { session: own.session, group: own.group, neighbours };
 }
 
 /** A process that was seen in the job. */
@@ -45,10 +63,15 @@ export class JobMembers {
     const later = all.filter(({ start }) => start >= ownStart);
     const sessions = this.#findSessions(later);
     const members = new Set(
-      later.filter((entry) => sessions.has(entry.session) || this.#isRecognised(entry)),
+      later.filter(
+        (entry) =>
+          sessions.has(entry.session) ||
+          this.#isRecognised(entry) ||
+          this.#isForeignOrphan(entry, all),
+      ),
     );
     for (const { pid, session } of members) {
-      const hasJobSession = session !== this.job.sharedSession;
+      const hasJobSession = session !== this.job.shared?.session;
       for (const entry of later)
         if (entry.parent === pid || (hasJobSession && entry.session === session))
           members.add(entry);
@@ -109,21 +132,31 @@ export class JobMembers {
     const isReused = ({ session, start }: Member): boolean =>
       entries.some((entry) => entry.pid === session && entry.start > start);
     const kept = this.#kept.filter(
-      (member) => member.session !== this.job.sharedSession && !isReused(member),
+      (member) => member.session !== this.job.shared?.session && !isReused(member),
     );
     return new Set([this.job.pid, ...kept.map(({ session }) => session)]);
   }
 
   #isRecognised(entry: ProcessEntry): boolean {
-    const { mark, pid, sharedSession } = this.job;
+    const { mark, pid, shared } = this.job;
     const isEntry = (member: Member | undefined): boolean => !!member && isSame(member, entry);
     const hasMark = (): boolean => !!entry.readEnvironment()?.includes(mark);
     if (isEntry(this.#command) || this.#kept.some(isEntry)) return true;
     // The environment of another user's process cannot be read.
-    if (entry.session === sharedSession) return this.#recent.some(isEntry) || hasMark();
+    if (entry.session === shared?.session) return this.#recent.some(isEntry) || hasMark();
     // Daemons inherit the mark, too. It counts for them only if a job has to be stopped whose session is unknown.
     const isSessionKnown = SHOWS_SESSIONS && pid !== undefined;
     return this.#isStopping && !isSessionKnown && hasMark();
+  }
+
+  /** Recognises what `sudo step &` leaves behind in the foreground. Its mark cannot be read. */
+  #isForeignOrphan(entry: ProcessEntry, all: readonly ProcessEntry[]): boolean {
+    const { shared } = this.job;
+    if (entry.group !== shared?.group || shared.neighbours.includes(entry.pid)) return false;
+    const hasParent = all.some(
+      ({ pid, session }) => pid === entry.parent && session === shared.session,
+    );
+    return !hasParent && refusesSignals(entry);
   }
 }
 

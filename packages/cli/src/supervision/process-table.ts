@@ -25,6 +25,16 @@ export const findOwnProcess = (): ProcessEntry | undefined =>
 export const listProcesses = (): readonly ProcessEntry[] =>
   unlessGone(process.platform === "linux" ? listFromProc : listFromPs) ?? [];
 
+/** Whether a process belongs to another user, so that this one may not signal it. */
+export function refusesSignals({ pid }: ProcessEntry): boolean {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM";
+  }
+}
+
 function listFromProc(): readonly ProcessEntry[] {
   return readdirSync("/proc").flatMap((pid) => {
     const read = (file: string): string | undefined =>

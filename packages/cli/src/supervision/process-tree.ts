@@ -27,7 +27,7 @@ export class ProcessTree {
 
   /** Whether a process is in the job's first session. One in another session gets signals from its parent. */
   readonly isAttached: Selection = ({ session }) =>
-    session === this.#commandPid || session === this.#members.job.sharedSession;
+    session === this.#commandPid || session === this.#members.job.shared?.session;
 
   find(selection: Selection = ALL): readonly ProcessEntry[] {
     return this.#members.find().filter(selection);
@@ -88,16 +88,6 @@ export class ProcessTree {
     const found = this.find(selection);
     signalGroup(this.#commandPid, "SIGCONT");
     return found;
-  }
-}
-
-/** Whether a process belongs to another user, so that this one may not signal it. */
-export function refusesSignals({ pid }: ProcessEntry): boolean {
-  try {
-    process.kill(pid, 0);
-    return false;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "EPERM";
   }
 }
 

@@ -6,10 +6,10 @@ import { EXIT_CODES } from "../errors/exit-codes.ts";
 import { type StopSignal, signalExitCode, type Terminal } from "../terminal/terminal.ts";
 import { KILL_EARLIER_MS } from "./deadline.ts";
 import { GroupSignals } from "./group-signals.ts";
-import { type JobIdentity, JobMembers } from "./job-members.ts";
+import { findSharedOrigin, type JobIdentity, JobMembers } from "./job-members.ts";
 import { leftoversText, refusedText, survivorsText } from "./job-messages.ts";
-import { findOwnProcess, type ProcessEntry } from "./process-table.ts";
-import { isWindows, ProcessTree, refusesSignals, type Selection } from "./process-tree.ts";
+import { findOwnProcess, type ProcessEntry, refusesSignals } from "./process-table.ts";
+import { isWindows, ProcessTree, type Selection } from "./process-tree.ts";
 import { startError } from "./start-error.ts";
 import type { Watchdog } from "./watchdog.ts";
 
@@ -95,7 +95,7 @@ export class RunningCommand {
     const stdio = Array.from({ length: Math.max(2, ...descriptors) + 1 }, (_, fd) =>
       fd <= 2 || descriptors.includes(fd) ? fd : "ignore",
     );
-    const sharedSession = foreground ? findOwnProcess()?.session : undefined;
+    const shared = foreground ? findSharedOrigin() : undefined;
     const group = foreground ? new GroupSignals() : undefined;
     let command: RunningCommand | undefined;
     // Before the command starts, so that no signal for it ends this process.
@@ -103,9 +103,9 @@ export class RunningCommand {
       if (command) command.#forward(signal, group);
     });
     try {
-      watchdog.tell({ job: { mark, sharedSession }, graceMs });
+      watchdog.tell({ job: { mark, shared }, graceMs });
       const child = spawn(program, args, { stdio, env, detached: !foreground && !isWindows });
-      const job = { mark, sharedSession, pid: child.pid };
+      const job = { mark, shared, pid: child.pid };
       watchdog.tell({ job, graceMs });
       await once(child, "spawn");
       command = new RunningCommand(child, job, settings, terminal, protection);
