@@ -56,6 +56,8 @@ export async function simulateOnce({
   const faults: string[] = [];
   /** The process of each call of `once` that has not ended. */
   const waiting = new Map<Call, core.Redlock>();
+  // A `forget` excuses a second value, so some seeds have none.
+  const forgetOdds = chance.pick([0, 0.1, 0.3]);
   let isHealthy = false;
   let events = 0;
   let tokens = 0;
@@ -132,7 +134,7 @@ export async function simulateOnce({
 
   async function runTask(redlock: core.Redlock): Promise<void> {
     await sleep(chance.odds(0.5) ? 0 : chance.between(0, 40));
-    if (chance.odds(0.25)) {
+    if (chance.odds(forgetOdds)) {
       await Promise.allSettled(
         Array.from({ length: chance.whole(1, 3) }, () => callForget(redlock)),
       );
