@@ -29,7 +29,11 @@ export function openCall(
 ): OnceCall {
   checkRedlock(redlock);
   checkOption("key", key, NAME);
-  const { engine, settings } = redlock["~open"]({ ...options, fencing: true, minHoldMs: 0 }, true);
+  const opened = redlock["~open"]({ ...options, fencing: true, minHoldMs: 0 }, true);
+  const { engine } = opened;
+  // A value can be stored although its lease was lost, so a loss is no reason to throw.
+  const settings: Settings =
+    opened.settings.onLost === "throw" ? { ...opened.settings, onLost: "return" } : opened.settings;
   const shared = new SharedRounds(engine, `${method} ${key}`);
   const lock = new ResultLock(engine, settings, key, (records) => shared.noteAsking(records));
   return { engine, settings, lock, shared };

@@ -11,7 +11,7 @@ import { decodePayload } from "./payload.ts";
 import { runWork } from "./run-work.ts";
 
 /**
- * Options of {@link once}. It always uses `fencing`, and never `minHoldMs`.
+ * Options of {@link once}. It always uses `fencing`, and never `minHoldMs`. `onLost: "throw"` acts like `"return"`.
  *
  * @typeParam KeepMs - The type of `keepMs`, such as `(token: Token) => number`.
  */

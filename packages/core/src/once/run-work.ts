@@ -43,10 +43,6 @@ export async function runWork<Value>(
       const untilMs = lock.nowMs + computeKeepMs(keepMs, returned.value);
       proposal = { payload, untilMs, tokens: [lock.propose(lease, payload, untilMs)] };
       return proposal;
-    }).catch((error) => {
-      // With `onLost: "throw"` a lost lease ends here, but the value can still be stored.
-      if (!proposal) throw error;
-      return proposal;
     });
     if (!isStored(call, proposed)) await storeAgain(call, proposed);
     return proposed.payload;
