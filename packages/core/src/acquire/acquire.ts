@@ -16,8 +16,8 @@ import { createLocalRefusal, waitInQueue } from "./wait-in-queue.ts";
 import { Waiter } from "./waiter.ts";
 
 /**
- * Waits for its turn in this process, and attempts until it gets a lease or its time has passed. A call of `once` resolves
- * with undefined if it finds a result first.
+ * Waits for its turn in this process, and attempts until it gets a lease or its time has passed. Resolves with undefined
+ * if its policy finds first that it needs no lock.
  */
 export function acquire(
   engine: Engine,
@@ -46,14 +46,14 @@ export async function acquire(
     for (;;) {
       if (!policy.isTry && engine.queue.begin(entry, wait.leftMs() === 0)) await waitInQueue(call);
       wait.throwIfStopped();
-      if (policy.hasResult?.()) return leaveQueue(call);
+      if (policy.needsNoLock?.()) return leaveQueue(call);
       const streak = entry.inheritance?.grant.streak;
       const inherited = inherit(call);
       const result = inherited ?? (await attempt(call, streak));
       if (result instanceof LeaseState)
         return succeed(call, result, call.failures + (inherited ? 0 : 1));
       const abandoned = result.abandoned && call.previous?.abandoned;
-      if (call.learn(result) || policy.hasResult?.()) continue;
+      if (call.learn(result) || policy.needsNoLock?.()) continue;
       throwIfUnsupported(result, entry);
       const competes = engine.queue.fail(entry, createRefusal.bind(undefined, result));
       if (wait.leftMs() === 0) throw createRefusal(result, primitive.resources);
@@ -147,8 +147,10 @@ function leaveQueue({ engine, entry }: Call): undefined {
 }
 
 function reportRefusal({ engine, entry, wait, policy }: Call, error: unknown): void {
+  // A lookup reports its end itself, because it may still find a result after this error.
+  const isLookup = policy.needsNoLock !== undefined;
   const refusal = describeRefusal(error, entry.settings);
-  if (policy.hasResult || (policy.isCandidate && refusal.code === "RESOURCE_HELD")) return;
+  if (isLookup || (policy.isCandidate && refusal.code === "RESOURCE_HELD")) return;
   const { resources } = entry.primitive;
   engine.nodeGroup.events.emit("refused", { resources, waitedMs: wait.waitedMs(), ...refusal });
 }

@@ -16,10 +16,10 @@ export interface WaitPolicy {
   readonly holderDelay?: HolderDelay;
 }
 
-/** How a call of `once` or `forget` waits. It needs no lock if it finds a result, and emits `refused` itself. */
+/** How a call of `once` or `forget` waits. It may turn out to need no lock. */
 export interface LookupPolicy extends WaitPolicy {
-  /** Whether the call has found a result by now. */
-  readonly hasResult: () => boolean;
+  /** Whether `once` has found a result by now, or `forget` has found that its value is gone. */
+  readonly needsNoLock: () => boolean;
   /** Whether a call that has got the lock will return a stored result all the same. */
   readonly isHit?: () => boolean;
 }

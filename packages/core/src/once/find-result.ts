@@ -93,9 +93,9 @@ function acquire(
   settings: Settings,
   isTry: boolean,
 ): Promise<LeaseState | undefined> {
-  const hasResult = (): boolean => getResult(call) !== undefined;
-  const isHit = (): boolean => hasResult() || expectsResult(call);
-  return call.lock.acquireUnlessFound(settings, { isTry, hasResult, isHit });
+  const needsNoLock = (): boolean => getResult(call) !== undefined;
+  const isHit = (): boolean => needsNoLock() || expectsResult(call);
+  return call.lock.acquireOrFindResult(settings, { isTry, needsNoLock, isHit });
 }
 
 /** Whether the call did not get the lock in its time. The reason of an abort can be such an error, too. */

@@ -78,9 +78,10 @@ async function acquire(
 ): Promise<LeaseState | undefined> {
   const { lock, shared } = call;
   if (!matches) return lock.acquire(settings);
-  const hasResult = (): boolean => shared.accept(({ payload }) => !matches(payload)) !== undefined;
+  const needsNoLock = (): boolean =>
+    shared.accept(({ payload }) => !matches(payload)) !== undefined;
   try {
-    const lease = await lock.acquireUnlessNeedless(settings, { hasResult });
+    const lease = await lock.acquireUnlessNeedless(settings, { needsNoLock });
     if (!lease) emitHit(call);
     return lease;
   } catch (error) {

@@ -59,8 +59,8 @@ export class ResultLock {
     return acquire(this.#engine, this.#primitive("always"), settings, policy);
   }
 
-  /** Waits for the lock as a caller of `once`, or resolves with undefined as soon as the policy has a result. */
-  acquireUnlessFound(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
+  /** Waits for the lock as a caller of `once`, or resolves with undefined as soon as there is a result. */
+  acquireOrFindResult(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
     const retryDelayMs = Math.min(settings.retryDelayMs, TAIL_MS / MAX_GROWTH / 4);
     return acquire(this.#engine, this.#lookupPrimitive(), { ...settings, retryDelayMs }, policy);
   }
