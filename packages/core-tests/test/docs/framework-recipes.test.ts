@@ -145,10 +145,10 @@ it("at SIGTERM the Express recipe finishes every kind of running request, althou
     ...["holder", "waiter", "late-lock", "second-lock", "acquire"],
     ...["once", "semaphore", "reader", "writer"],
   ];
-  const paths = kinds.flatMap((kind) => [1, 2, 3].map((id) => `/work/${kind}/${id}`));
+  const paths = kinds.flatMap((kind) => [1, 2, 3].map((id) => `/jobs/${kind}/${id}`));
   const answers = paths.map(async (path) => [path, await post(path)]);
   const hangUp = new AbortController();
-  post("/work/hung-up/1", hangUp.signal);
+  post("/jobs/hung-up/1", hangUp.signal);
   await untilStarted(paths.length + 1);
   hangUp.abort();
   const busyClients = [1, 2, 3, 4].map(async (id) => {
@@ -171,7 +171,7 @@ it("the Express recipe ends after its time limit although a request never ends, 
   const lease = await other.acquire("invoice:7", { autoExtend: true });
   onTestFinished(async () => void (await lease.release()));
   const { server, post, untilStarted } = await startExpressWithRoutes(100);
-  const endless = post("/work/endless/1");
+  const endless = post("/jobs/endless/1");
   const waiting = post("/invoices/7/charge");
   await untilStarted(1);
   await expect.poll(async () => (await other.inspect("invoice:7")).waiters).toBe(1);

@@ -34,7 +34,7 @@ export function addRoutes(app, redlock) {
       }),
     endless: () => new Promise(() => {}),
   };
-  app.post("/work/:kind/:id", async ({ params }, response) => {
+  app.post("/jobs/:kind/:id", async ({ params }, response) => {
     console.log("started");
     await kinds[params.kind](params.id);
     response.end();
