@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { forget, once, type RedisNode, type RedlockOptions } from "@redlatch/core";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { Deployment } from "./deployment.ts";
 
 const KEEP = { keepMs: 60_000 };
@@ -310,4 +310,13 @@ it("forget does not rely on a call that has looked for another value", async () 
   await deployment.run(once(redlock, "a", KEEP, () => 4));
   await deployment.run(Promise.all([1, 2, 3, 4].map((value) => forget(redlock, "a", { value }))));
   expect((await deployment.run(once(redlock, "a", KEEP, () => 5))).ran).toBe(true);
+});
+
+it("in a Worker each caller reads the value itself", async () => {
+  vi.stubGlobal("WebSocketPair", class {});
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { deployment, redlock, count } = setUp();
+  await deployment.run(once(redlock, "a", KEEP, () => PAGE));
+  await deployment.run(Promise.all(times(10, () => once(redlock, "a", KEEP, () => "other"))));
+  expect(count.pages).toBe(10);
 });
