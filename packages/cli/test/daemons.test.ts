@@ -98,13 +98,13 @@ it.concurrent("a job that answers SIGINT with exit code 0 leaves no step behind"
   expect(await findStateAfter(script, signalGroup("SIGINT"))).toBe("gone");
 });
 
-it.concurrent("the watchdog ends a step whose parent has died of an earlier SIGTERM", async () => {
+it.concurrent("the watchdog ends a step whose parent has died of an earlier SIGTERM", async (test) => {
   const lock = `node "$CLI" run --ttl 6s "$NAME" --`;
   const script = start(lock, `${STEP} echo command $$ working; wait`);
   const state = await findStateAfter(script, async ({ pid, hears }) => {
     const command = Number(await hears(/(?<=command )\d+/));
     process.kill(pid, "SIGTERM");
-    await expect.poll(() => processState(command)).toBe("gone");
+    await test.expect.poll(() => processState(command)).toBe("gone");
     process.kill(pid, "SIGKILL");
   });
   expect(state).toBe("gone");
