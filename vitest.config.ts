@@ -67,6 +67,8 @@ export default defineConfig({
     onConsoleLog: (log) => !log.startsWith("[redlatch]"),
     projects: [
       ...foldersIn("packages").map((folder) => project(folder)),
+      project("tests/core-tests"),
+      project("tests/test-servers"),
       project("tests/nestjs"),
       // These run the built packages.
       ...[...foldersIn("apps"), "benchmarks"].map((folder) =>

@@ -6,7 +6,7 @@ import {
   PROGRAMS,
   privateFolder,
   requireProgram,
-} from "../packages/test-servers/src/programs/find-program.mjs";
+} from "../tests/test-servers/src/programs/find-program.mjs";
 import { Failure, main, output, works } from "./command.mjs";
 import { copyFromApt, copyFromConda } from "./private-copy.mjs";
 import { root } from "./repository.mjs";

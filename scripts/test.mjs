@@ -9,7 +9,13 @@ import { environmentWithTools, removeNpmInstallation } from "./tools.mjs";
 const [tier, ...vitestArguments] = process.argv.slice(2);
 
 /** Filters for `pnpm install`. They leave out the apps, benchmarks and other runtimes, which are most of the download. */
-const LIBRARY = ["--filter=redlatch", "--filter=@redlatch/scripts", "--filter=./packages/*"];
+const LIBRARY = [
+  "--filter=redlatch",
+  "--filter=@redlatch/scripts",
+  "--filter=./packages/*",
+  "--filter=@redlatch/core-tests",
+  "--filter=@redlatch/test-servers",
+];
 
 const TIERS = {
   quick: {

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { requireProgram } from "../../../packages/test-servers/src/programs/find-program.mjs";
+import { requireProgram } from "../../../tests/test-servers/src/programs/find-program.mjs";
 import { openBrowser } from "./open-browser.mjs";
 
 // Takes the picture in the README of the repository: the end of the first story.

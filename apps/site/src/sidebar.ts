@@ -97,9 +97,9 @@ const groups: DefaultTheme.SidebarItem[] = [
     text: "Contributing",
     items: [
       page("CONTRIBUTING.md", "Build, test and change it"),
-      page("packages/core-tests/tools/simulation/README.md"),
-      page("packages/core-tests/tools/mutations/README.md"),
-      page("packages/core-tests/tools/chaos/README.md"),
+      page("tests/core-tests/tools/simulation/README.md"),
+      page("tests/core-tests/tools/mutations/README.md"),
+      page("tests/core-tests/tools/chaos/README.md"),
       page("SECURITY.md"),
     ],
   },

@@ -8,7 +8,7 @@ import { Test, type TestingModuleBuilder } from "@nestjs/testing";
 import { Redlock } from "@redlatch/core";
 import { startServers } from "@redlatch/test-servers";
 import { afterEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import { runBlock } from "../../../packages/core-tests/test/docs/run-block.ts";
+import { runBlock } from "../../core-tests/test/docs/run-block.ts";
 
 type Work = (signal: AbortSignal) => Promise<string>;
 

@@ -1,0 +1,212 @@
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { beforeAll, describe, expect, it } from "vitest";
+import { listModules, listRedlatchModules, toAliases } from "../../../../scripts/workspace.mjs";
+import { codeBlocksIn, parseCodeBlocks } from "./code-blocks.ts";
+import { type Compilation, findFaults, listMembers } from "./type-check.ts";
+
+const root = fileURLToPath(new URL("../../../..", import.meta.url)).replace(/\/$/, "");
+const folder = dirname(fileURLToPath(import.meta.url));
+
+const filesUnder = (path: string, ending: string): string[] =>
+  readdirSync(join(root, path), { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(ending) && !file.includes("node_modules"))
+    .map((file) => join(path, file));
+
+const listFolders = (parent: string): string[] =>
+  readdirSync(join(root, parent))
+    .map((name) => `${parent}/${name}`)
+    .filter((path) => existsSync(join(root, path, "package.json")));
+const packages = listFolders("packages");
+// The private packages are not documented for users.
+const published = packages.filter((path) => !readManifest(path).private);
+const sources = toAliases([
+  ...listModules().filter(({ isPrivate }) => !isPrivate),
+  ...listRedlatchModules(),
+]);
+
+const documents = [
+  ...readdirSync(root).filter((file) => file.endsWith(".md")),
+  ...[...packages, ...listFolders("apps")]
+    .map((path) => `${path}/README.md`)
+    .filter((file) => existsSync(join(root, file))),
+  ...filesUnder("docs", ".md"),
+  // The manuals of the tools among the tests.
+  ...["chaos", "mutations", "simulation"].flatMap((tool) =>
+    filesUnder(`tests/core-tests/tools/${tool}`, ".md"),
+  ),
+];
+const sourceFiles = published
+  .filter((path) => existsSync(join(root, path, "src")))
+  .flatMap((path) => filesUnder(`${path}/src`, ".ts"));
+const withCode = [...documents, ...sourceFiles].filter(
+  (file) => codeBlocksIn(root, [file]).length > 0,
+);
+
+/** Compiling all code takes a minute on a busy machine. */
+const COMPILING_MS = 300_000;
+
+/** Documents whose code is compiled in another place, or in another way, than the rest. */
+const GUIDES: Readonly<Record<string, { readonly folder: string; readonly how: Compilation }>> = {
+  "docs/own-driver.md": { folder: join(root, "tests/runtimes"), how: { types: ["node", "bun"] } },
+  "docs/nestjs.md": {
+    folder: join(root, "tests/nestjs"),
+    how: { experimentalDecorators: true, emitDecoratorMetadata: true },
+  },
+};
+
+function readManifest(path: string): { name: string; private?: boolean } {
+  return JSON.parse(readFileSync(join(root, path, "package.json"), "utf8"));
+}
+
+describe("code in the documentation", { timeout: COMPILING_MS }, () => {
+  let faults: string[];
+
+  beforeAll(() => {
+    const usual = withCode.filter((file) => !GUIDES[file]);
+    faults = findFaults(codeBlocksIn(root, usual), folder, sources);
+    for (const [file, { folder, how }] of Object.entries(GUIDES)) {
+      faults.push(...findFaults(codeBlocksIn(root, [file]), folder, sources, how));
+    }
+  }, COMPILING_MS);
+
+  it("code in the documentation is found in the README and in the sources", () => {
+    expect(withCode).toContain("README.md");
+    expect(withCode).toContain("packages/core/src/api/redlock.ts");
+  });
+
+  it.each(withCode)(
+    "code in the documentation compiles under strict and exactOptionalPropertyTypes: %s",
+    (file) => {
+      expect(faults.filter((fault) => fault.startsWith(`${file}:`))).toEqual([]);
+    },
+  );
+
+  /** The faults of a text that is no file of this repository. */
+  const faultsOfText = (file: string, ...lines: string[]): string[] =>
+    findFaults(parseCodeBlocks(file, lines.join("\n")), folder, sources);
+
+  it("code that does not compile is reported with its document and line", () => {
+    const reported = faultsOfText(
+      "guide.md",
+      "# A guide",
+      "```ts",
+      'import { memoryNode } from "@redlatch/testing";',
+      'memoryNode({ name: 1, clock: "now" });',
+      "```",
+      "Not even TypeScript:",
+      "```ts",
+      "let total = ;",
+      "```",
+    );
+    expect(reported).toEqual([
+      "guide.md:4: Type 'number' is not assignable to type 'string'.",
+      "guide.md:4: Type 'string' is not assignable to type 'WallClock'.",
+      "guide.md:8: Expression expected.",
+    ]);
+  });
+
+  it("code in a comment that does not compile is reported with its file and line", () => {
+    const reported = faultsOfText(
+      "src/node.ts",
+      "/**",
+      " * Makes a node.",
+      " *",
+      " * ```ts",
+      ' * import { nothing } from "@redlatch/core";',
+      " * ```",
+      " */",
+    );
+    expect(reported).toEqual([
+      expect.stringMatching(/^src\/node\.ts:5: .*has no exported member 'nothing'/),
+    ]);
+  });
+});
+
+describe("links in the documentation", () => {
+  it.each(documents)(
+    "links in the documentation lead to files of the repository: %s",
+    (document) => {
+      const text = readFileSync(join(root, document), "utf8");
+      const targets = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, target]) => target!);
+      const broken = targets.filter((target) => !existsSync(join(root, dirname(document), target)));
+      expect(broken).toEqual([]);
+    },
+  );
+
+  /** The anchors of a document's headings, as GitHub makes them. */
+  const anchorsIn = (document: string): string[] =>
+    [...readFileSync(join(root, document), "utf8").matchAll(/^#+ (.+)$/gm)].map(([, heading]) =>
+      heading!
+        .toLowerCase()
+        .replace(/[^\p{L}\p{N} _-]/gu, "")
+        .replaceAll(" ", "-"),
+    );
+
+  it.each(documents)("links in the documentation lead to existing headings: %s", (document) => {
+    const text = readFileSync(join(root, document), "utf8");
+    const links = [...text.matchAll(/\]\((?!https?:)([^)#]*\.md)?#([^)]+)\)/g)];
+    const broken = links.filter(([, file, anchor]) => {
+      const target = file ? join(dirname(document), file) : document;
+      return !anchorsIn(target).includes(anchor!);
+    });
+    expect(broken.map(([link]) => link)).toEqual([]);
+  });
+});
+
+it("changesets begin with what the release reads: published packages and how they change", () => {
+  const names = [".", ...published].map((path) => readManifest(path).name).join("|");
+  const readable = new RegExp(`^---\\n+("(${names})": (patch|minor|major)\\n+)+---\\n`);
+  const changesets = readdirSync(join(root, ".changeset")).filter((file) => file.endsWith(".md"));
+  const readText = (file: string) => readFileSync(join(root, ".changeset", file), "utf8");
+  expect(changesets.filter((file) => !readable.test(readText(file)))).toEqual([]);
+});
+
+describe("tables of the reference", { timeout: COMPILING_MS }, () => {
+  function readSection(heading: string): string {
+    const reference = readFileSync(join(root, "docs/reference.md"), "utf8");
+    const [, rest = ""] = reference.split(`\n## ${heading}\n`);
+    return rest.split("\n## ")[0]!;
+  }
+
+  /** The names in backquotes, without arguments, in the first column of the table under a heading. */
+  function firstColumn(heading: string): string[] {
+    const cells = [...readSection(heading).matchAll(/^\| (`[^|]*)\|/gm)].map(([, cell]) => cell!);
+    return cells.flatMap((cell) => [...cell.matchAll(/`(\w+)[`(]/g)].map(([, name]) => name!));
+  }
+
+  const core = (file: string): string => join(root, "packages/core/src", file);
+
+  /** What users call and read, not the members for this repository's own packages. */
+  const publicMembersOf = (file: string, name: string): string[] =>
+    listMembers(core(file), name).filter(
+      (member) => /^\w+$/.test(member) && !member.startsWith("__"),
+    );
+
+  it("the reference names every method of a Redlock, and nothing else", () => {
+    const methods = publicMembersOf("api/redlock.ts", "Redlock");
+    const headings = readSection("Methods of a Redlock").match(/(?<=^### ).+/gm);
+    expect(headings?.sort()).toEqual(methods.sort());
+  });
+
+  it("the reference names every member of a lease, and nothing else", () => {
+    const members = publicMembersOf("lease/lease.ts", "Lease");
+    expect(firstColumn("Leases").sort()).toEqual(members.sort());
+  });
+
+  it("the reference names every option, and nothing else", () => {
+    const options = listMembers(core("base/options.ts"), "RedlockOptions");
+    expect(firstColumn("Options").sort()).toEqual(options.sort());
+  });
+
+  it("the reference names every error code, and nothing else", () => {
+    const codes = listMembers(core("base/errors.ts"), "RedlockErrorCode");
+    expect(firstColumn("Errors").sort()).toEqual(codes.sort());
+  });
+
+  it("the reference names every event, and nothing else", () => {
+    const events = listMembers(core("base/events.ts"), "RedlockEvents");
+    expect(firstColumn("Events").sort()).toEqual(events.sort());
+  });
+});

@@ -1,0 +1,141 @@
+import { once } from "node:events";
+import { connect, type Socket } from "node:net";
+import { createInterface } from "node:readline";
+import { Redlock } from "@redlatch/core";
+import { ioredisNode } from "@redlatch/ioredis";
+import {
+  pollUntil,
+  type RealServer,
+  type ScriptProcess,
+  type ServerPool,
+  spawnScript,
+  startServers,
+} from "@redlatch/test-servers";
+import { Redis } from "ioredis";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { SCRIPTS } from "../../../../packages/core/test/scripts.ts";
+import { buildProgram } from "./run-block.ts";
+
+const GUIDE = "docs/hand-over.md";
+
+/** A new process takes seconds on a busy machine. */
+const POLLING = { timeoutMs: 50_000, intervalMs: 20 };
+
+let pool: ServerPool;
+let clients: Redis[];
+/** Somebody else, who wants the same locks. */
+let other: Redlock;
+const children: ScriptProcess[] = [];
+
+beforeAll(async () => {
+  // Only one, because a call does not wait for a minority, whose commands may then come in any order.
+  pool = await startServers(1);
+  clients = pool.servers.map(({ url }) => new Redis(url));
+  other = new Redlock(
+    clients.map((client) => ioredisNode(client)),
+    { nodeTimeoutMs: 5_000 },
+  );
+  await startMonitor(pool.servers[0]!);
+  // So that each is called once, by its sum.
+  for (const { lua } of SCRIPTS) {
+    await Promise.all(pool.servers.map((server) => server.command("SCRIPT", "LOAD", lua)));
+  }
+});
+afterAll(async () => {
+  for (const child of children) child.kill("SIGKILL");
+  monitor?.destroy();
+  await other?.close();
+  for (const client of clients) client.disconnect();
+  await pool?.stop();
+});
+
+/** Every command that the server executes, in that order, as MONITOR tells it. */
+const commands: string[] = [];
+let monitor: Socket;
+
+/** A connection of its own: ioredis' monitor stumbles over commands that come while it connects. */
+async function startMonitor({ host, port }: RealServer): Promise<void> {
+  monitor = connect({ host, port });
+  monitor.write("MONITOR\r\n");
+  createInterface({ input: monitor }).on("line", (line) => commands.push(line));
+  await pollUntil("the monitor listens", () => commands.length, POLLING);
+}
+
+/** The scripts that ran on a lock's key, and for whom; not those of `other`. */
+async function scriptsOn(resource: string): Promise<{ who: string; what: string }[]> {
+  // When this one is reported, so are all earlier ones. It also shows the connection that `other` locks over.
+  const mark = `until here: ${resource}`;
+  await other.inspect(mark);
+  const told = () => commands.find((line) => line.includes(mark));
+  const [, others] = /\[0 (\S+)\]/.exec(await pollUntil("the monitor tells", told, POLLING)) ?? [];
+  return commands.flatMap((line) => {
+    const [, who, sum, key] = /\[0 (\S+)\] "evalsha" "(\w+)" "\d" "([^"]+)"/i.exec(line) ?? [];
+    const what = SCRIPTS.find(({ sha }) => sha === sum)?.kind;
+    return who && what && who !== others && key === `lock:${resource}` ? [{ who, what }] : [];
+  });
+}
+
+function run(file: URL, ...args: string[]) {
+  const env = { REDIS_URLS: pool.servers.map(({ url }) => url).join(",") };
+  const child = spawnScript(file, args, env);
+  children.push(child);
+  const said: string[] = [];
+  let complaints = "";
+  createInterface({ input: child.stdout }).on("line", (line) => said.push(line));
+  child.stderr.on("data", (text) => (complaints += text));
+  const ended = once(child, "close").then(([code]) => ({ code, complaints, said }));
+  const isHeard = () => said[0] ?? (child.exitCode === null ? "" : `ended: ${complaints}`);
+  return { ended, heard: () => pollUntil("it says something", isHeard, POLLING) };
+}
+
+it.concurrent("the guide's hand-over to a child process leaves no gap, and only one side extends and releases", async () => {
+  const { ended, heard } = run(await buildProgram(GUIDE, "child-process.ts"));
+  expect(await heard()).toBe("handed over");
+  // The giver has left its scope.
+  expect(await other.tryAcquire("report:weekly")).toBeNull();
+  // "released": the key was there until then, and with an expired one nothing brings it back.
+  expect(await ended).toEqual({ code: 0, complaints: "", said: ["handed over", "released"] });
+
+  const all = await scriptsOn("report:weekly");
+  // An attempt whose answers come late is undone, and repeated.
+  const seen = all.slice(all.findLastIndex(({ what }) => what === "acquire"));
+  const giver = seen[0]?.who;
+  const restored = seen.findIndex(({ what }) => what === "look");
+  const taker = seen[restored]?.who;
+  expect(taker).not.toBe(giver);
+  const [before, after] = [seen.slice(0, restored), seen.slice(restored + 1)];
+  expect(before.map(({ who }) => who)).toEqual(before.map(() => giver));
+  expect(before.map(({ what }) => what)).toEqual([
+    "acquire",
+    ...before.slice(1).map(() => "extend"),
+  ]);
+  expect(after.map(({ who }) => who)).toEqual(after.map(() => taker));
+  // A release is repeated if its answer comes late.
+  expect(after.map(({ what }) => what).join(" ")).toMatch(/^(extend )+release( release)*$/);
+});
+
+it.concurrent("the guide's hand-over to an HTTP invocation on another instance keeps the seat", async () => {
+  const route = (await buildProgram(GUIDE, "seat-route.ts")).href;
+  const instances = [1, 2].map(() => run(new URL("serve-route.mjs", import.meta.url), route));
+  const ports = await Promise.all(instances.map(({ heard }) => heard()));
+  async function post(port: string | undefined, body: object) {
+    const request = { method: "POST", body: JSON.stringify({ seat: "12A", ...body }) };
+    const response = await fetch(`http://127.0.0.1:${port}/`, request);
+    return { status: response.status, answer: (await response.json()) as object };
+  }
+  // Until it is connected, an instance gets no lock.
+  const isConnected = async (port: string) => (await post(port, { seat: port })).status === 200;
+  await Promise.all(
+    ports.map((port) => pollUntil("it sells seats", () => isConnected(port), POLLING)),
+  );
+  const held = await post(ports[0], {});
+  expect(held).toMatchObject({ status: 200, answer: { handle: { resources: ["seat:12A"] } } });
+  const taken = { status: 409, answer: { error: "taken" } };
+  expect(await Promise.all(ports.map((port) => post(port, {})))).toEqual([taken, taken]);
+  expect(await post(ports[1], held.answer)).toEqual({ status: 200, answer: { sold: "12A" } });
+  expect(await post(ports[0], held.answer)).toEqual({
+    status: 410,
+    answer: { error: "too late" },
+  });
+  expect(await other.inspect("seat:12A")).toMatchObject({ verdict: "free" });
+});

@@ -1,0 +1,55 @@
+import { beforeAll, describe, expect, it } from "vitest";
+import { Sources } from "../../tools/mutations/build.ts";
+import { findDefinitions } from "../../tools/mutations/definitions.ts";
+import { type CoreSource, type Mutation, mutate } from "../../tools/mutations/mutation.ts";
+import { MUTATIONS } from "../../tools/mutations/mutations.ts";
+
+describe("the core's source", () => {
+  let core: CoreSource;
+  beforeAll(async () => {
+    core = await new Sources(new URL("../../../../packages/", import.meta.url)).core();
+  });
+
+  for (const mutation of MUTATIONS) {
+    it(`the core's source has exactly one place for the mutation ${mutation.name}`, () => {
+      const { file, text } = mutate(mutation, core);
+      expect(text).not.toBe(core.files.get(file));
+    });
+  }
+});
+
+describe("a mutation", () => {
+  const source = (text: string): CoreSource => ({
+    files: new Map([["lock.ts", text]]),
+    definitions: findDefinitions("lock.ts", text),
+  });
+  const mutation = {
+    name: "the check",
+    where: "Lock.take",
+    anchor: "if ($isFree($key, $now)) this.#$set($key);",
+    replacement: "this.#$set($key);",
+  } as Mutation;
+
+  it("a mutation finds its place even if names and line breaks have changed", () => {
+    const { text } = mutate(
+      mutation,
+      source("class Lock { take() { if (canTake(\n  name,\n  time,\n)) this.#write(name); } }"),
+    );
+    expect(text).toBe("class Lock { take() { this.#write(name); } }");
+  });
+
+  it("a mutation requires that equal names in its anchor stand for the same thing", () => {
+    const other = "class Lock { take() { if (isFree(a, now)) this.#set(b); } }";
+    expect(() => mutate(mutation, source(other))).toThrow("occurs 0 times in the core's Lock.take");
+  });
+
+  it("a mutation says so if its anchor is not unique", () => {
+    const line = "if (isFree(key, now)) this.#set(key);";
+    const twice = `class Lock { take() { ${line} ${line} } }`;
+    expect(() => mutate(mutation, source(twice))).toThrow("occurs 2 times");
+  });
+
+  it("every mutation has its own name", () => {
+    expect(new Set(MUTATIONS.map(({ name }) => name)).size).toBe(MUTATIONS.length);
+  });
+});

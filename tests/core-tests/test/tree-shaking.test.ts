@@ -1,0 +1,52 @@
+import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
+import { expect, it } from "vitest";
+
+const source = fileURLToPath(new URL("../../../packages/core/src/index.ts", import.meta.url));
+
+/** What a bundle has of the core when it imports only these: the core is one file by then, as published. */
+async function buildBundle(...imports: string[]): Promise<string> {
+  const options = { bundle: true, write: false, format: "esm", target: "es2022" } as const;
+  const core = await build({ ...options, entryPoints: [source] });
+  const contents = `export { ${imports.join(", ")} } from "core";`;
+  const bundle = await build({
+    ...options,
+    stdin: { contents },
+    plugins: [
+      {
+        name: "the published file",
+        setup({ onResolve, onLoad }) {
+          onResolve({ filter: /^core$/ }, () => ({ path: "core", namespace: "published" }));
+          onLoad({ filter: /.*/, namespace: "published" }, () => ({
+            contents: core.outputFiles[0]!.text,
+          }));
+        },
+      },
+    ],
+  });
+  return bundle.outputFiles[0]!.text;
+}
+
+/** Where these are in a bundle, so is what they are named after. */
+const MARKS = {
+  behindTwemproxy: "twemproxy sends a script",
+  CounterElection: "counter-election:",
+  Election: "renewDeadlineMs",
+  FenceGate: "fenceOf(",
+  fenceGuard: "STALE_TOKEN '",
+  once: "recordKey",
+  ReadWriteLock: "readers-1bd48:",
+  Semaphore: "local holders, free",
+} as const;
+
+it("a program that imports only the lock contains none of the rest", async () => {
+  const bundle = await buildBundle("Redlock");
+  for (const mark of Object.values(MARKS)) expect(bundle).not.toContain(mark);
+});
+
+it.each(Object.entries(MARKS))(
+  "a program that imports %s contains its mark",
+  async (name, mark) => {
+    expect(await buildBundle(name)).toContain(mark);
+  },
+);

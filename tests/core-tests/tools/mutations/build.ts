@@ -1,0 +1,103 @@
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { build, type Plugin } from "esbuild";
+import { findDefinitions } from "./definitions.ts";
+import { type CoreSource, type Mutation, mutate } from "./mutation.ts";
+
+/** Programs for the workers, in a separate folder. */
+export interface Programs {
+  /** The worker, with the simulator and the unchanged core. */
+  readonly worker: string;
+  /** The core without one rule, in the order of the mutations. */
+  readonly cores: readonly string[];
+  remove(): Promise<void>;
+}
+
+/** Finds the sources of the packages. */
+export class Sources {
+  readonly #packages: URL;
+
+  /** @param packages - The folder of all packages, ending with a slash. */
+  constructor(packages: URL) {
+    this.#packages = packages;
+  }
+
+  path(file: string): string {
+    return fileURLToPath(new URL(file, this.#packages));
+  }
+
+  /** Reads all source files of the core. */
+  async core(): Promise<CoreSource> {
+    const root = this.path("core/src/");
+    const names = (await readdir(root, { recursive: true })).filter((name) => name.endsWith(".ts"));
+    const texts = await Promise.all(names.map((name) => readFile(join(root, name), "utf8")));
+    const files = new Map(names.map((name, index) => [name, texts[index] as string]));
+    return {
+      files,
+      definitions: [...files].flatMap(([name, text]) => findDefinitions(name, text)),
+    };
+  }
+}
+
+/**
+ * Builds the simulator, and a changed copy of the core for each mutation. The sources stay as they are.
+ *
+ * @throws Error if an anchor is not found.
+ */
+export async function buildPrograms(
+  sources: Sources,
+  mutations: readonly Mutation[],
+): Promise<Programs> {
+  const directory = await mkdtemp(join(tmpdir(), "redlatch-mutations-"));
+  const remove = (): Promise<void> => rm(directory, { recursive: true });
+  const bundle = async (name: string, entry: string, plugins: Plugin[] = []): Promise<string> => {
+    const outfile = join(directory, `${name}.mjs`);
+    await build({
+      entryPoints: [sources.path(entry)],
+      outfile,
+      plugins,
+      bundle: true,
+      format: "esm",
+      platform: "node",
+      target: "node20",
+      logLevel: "error",
+      alias: {
+        "@redlatch/core": sources.path("core/src/index.ts"),
+        "@redlatch/testing/simulator": sources.path("testing/src/simulator/index.ts"),
+        "@redlatch/testing": sources.path("testing/src/index.ts"),
+      },
+    });
+    return outfile;
+  };
+  try {
+    const core = await sources.core();
+    const [worker, ...cores] = await Promise.all([
+      bundle("worker", "../tests/core-tests/tools/mutations/worker.ts"),
+      ...mutations.map((mutation, index) =>
+        bundle(`core-${index}`, "core/src/index.ts", [patching(mutation, core, sources)]),
+      ),
+    ]);
+    return { worker, cores, remove };
+  } catch (error) {
+    await remove();
+    throw error;
+  }
+}
+
+/** An esbuild plugin that switches the rule off in the mutation's file. */
+function patching(mutation: Mutation, core: CoreSource, sources: Sources): Plugin {
+  const { file, text } = mutate(mutation, core);
+  const path = sources.path(`core/src/${file}`);
+  return {
+    name: "mutation",
+    setup({ onLoad }) {
+      // The filter only matches files with this name. Calling the plugin for every file would take most of the time.
+      onLoad({ filter: new RegExp(`/${basename(file, ".ts")}\\.ts$`) }, (args) => {
+        if (args.path !== path) return undefined;
+        return { contents: text, loader: "ts" };
+      });
+    },
+  };
+}
