@@ -1,0 +1,24 @@
+import * as core from "real-core";
+
+export * from "real-core";
+
+export const log = [];
+const EVENTS = ["acquired", "refused", "waiting", "released", "lost"];
+
+export class Redlock extends core.Redlock {
+  constructor(nodes, options) {
+    const note = (...what) => log.push(JSON.stringify([options?.clock?.monotonicMs(), ...what]));
+    const record = (node) =>
+      new Proxy(node, {
+        get(_, name) {
+          if (typeof node[name] !== "function") return node[name];
+          return (first, ...rest) => {
+            note(node.name, name, first);
+            return node[name](first, ...rest);
+          };
+        },
+      });
+    super(nodes.map(record), options);
+    for (const name of EVENTS) this.on(name, (event) => note(name, event));
+  }
+}
