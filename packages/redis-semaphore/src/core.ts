@@ -1,6 +1,5 @@
 /* The engine is not in the public API of the core. This package bundles it from the sources. */
 export { acquire } from "../../core/src/acquire/acquire.ts";
-export { CancellableWait } from "../../core/src/acquire/cancellable-wait.ts";
 export { isComplete, lossReason, majorityAnswer, quorumSize } from "../../core/src/base/tally.ts";
 export {
   type CallOptions,
@@ -13,3 +12,4 @@ export type { LeaseState } from "../../core/src/lease/lease-state.ts";
 export { type Broadcast, runOnAllNodes } from "../../core/src/quorum/broadcast.ts";
 export type { BuildCall, Primitive } from "../../core/src/quorum/primitive.ts";
 export { systemClock } from "../../core/src/runtime/clock.ts";
+export { CancellableWait } from "../../core/src/waiting/cancellable-wait.ts";

@@ -98,7 +98,7 @@ export class Holder {
     this.stopRefresh();
     this.#lease = undefined;
     // A server that asks for the text of an earlier script would run it after the removal.
-    lease?.grant.claim.writeOptions.abort(RELEASED);
+    lease?.lock.claim.writeOptions.abort(RELEASED);
     const round = this.#run(this.#primitive.remove, lease);
     const error = (await round.until(lossReason)) === "unreachable" && findFailure(round.votes);
     // After a timeout, the lock ends when the servers answer, or when it expires.
@@ -150,7 +150,7 @@ export class Holder {
 
   #run(build: BuildCall, lease?: LeaseState): Broadcast {
     const { engine, settings } = this.#redlock["~open"]();
-    const contents = lease?.grant.claim ?? NO_TOKEN;
+    const contents = lease?.lock.claim ?? NO_TOKEN;
     return runOnAllNodes(engine.nodeGroup, settings, (node) =>
       build(node, contents, settings.ttlMs),
     );

@@ -8,14 +8,14 @@ import { atMost } from "../runtime/clock.ts";
 import { LinkedList } from "../runtime/linked-list.ts";
 import { SharedTimer } from "../runtime/shared-timer.ts";
 import { WaitGroup } from "../runtime/wait-group.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
+import type { ActiveWaits } from "../waiting/cancellable-wait.ts";
 import { Lines } from "../waiting/lines.ts";
 import { LocalQueue } from "../waiting/local-queue.ts";
 import { Subscriptions } from "../waiting/subscriptions.ts";
-import type { ActiveWaits } from "./cancellable-wait.ts";
+import type { TurnHost } from "../waiting/turn.ts";
 
 /** The state that all calls of one Redlock share. */
-export interface Engine extends LeaseHost {
+export interface Engine extends LeaseHost, TurnHost {
   readonly lines: Lines;
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
@@ -52,7 +52,7 @@ export async function closeEngine(
   settings: Settings,
   { graceMs, waitForLeases, drain }: { graceMs: number; waitForLeases: boolean; drain: boolean },
 ): Promise<void> {
-  const { clock, nodes, background } = nodeGroup;
+  const { clock, nodes, background, platform } = nodeGroup;
   for (const wait of activeWaits.toArray()) wait.stop(new RedlockClosedError());
   const finished = Promise.all([runningWork.wait(), waitForLeases && leaseCount.wait()]);
   if (drain) await atMost(clock, graceMs, finished);
@@ -60,6 +60,6 @@ export async function closeEngine(
   await atMost(clock, drain ? roundTimeoutMs(nodes, settings) : graceMs, finished);
   const ended = background.close();
   for (const lease of leases.toArray()) lease.schedule();
-  // In workerd the commands of a request that has ended never end.
-  await (isWorkerd() ? atMost(clock, 2 * roundTimeoutMs(nodes, settings), ended) : ended);
+  if (platform.limitsWaitAtClose) await atMost(clock, 2 * roundTimeoutMs(nodes, settings), ended);
+  else await ended;
 }

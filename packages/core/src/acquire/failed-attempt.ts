@@ -1,15 +1,15 @@
-import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
-import { type Holder, quorumSize } from "../base/tally.ts";
+import { decideVerdict, findHolder, type Holder, lossReason, quorumSize } from "../base/tally.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
-import { isCrossSlot, isForbidden, unsupportedError } from "../nodes/run-script.ts";
+import { isConnectionLost } from "../nodes/run-script.ts";
 import type { Broadcast } from "../quorum/broadcast.ts";
 import type { PreviousAttempt } from "../quorum/previous-attempt.ts";
-import type { QueueEntry } from "../waiting/queue-entry.ts";
+import type { Call } from "./call.ts";
 
 /** Why an attempt has failed. */
 export interface FailedAttempt extends PreviousAttempt {
   readonly token: string;
   readonly votes: readonly Vote[];
+  readonly durationMs: number;
   /** Whether a majority has answered in time. */
   readonly isAnswered: boolean;
   /** The reason, if a majority has granted too late. */
@@ -18,63 +18,88 @@ export interface FailedAttempt extends PreviousAttempt {
   readonly isOwnKey: boolean;
   /** The client that most nodes named when they denied. */
   readonly rival: Holder;
-  /** Whether they named it in the previous attempt, too. Competitors use a new token for each attempt. */
+  /** Whether they named it in the previous attempt, too. Each attempt has a new token, so this rival is not retrying. */
   readonly rivalStays: boolean;
   /** The rival, if it has a majority. After a split vote nobody has the lock. */
   readonly holder: Holder | undefined;
-  readonly durationMs: number;
   /** The round, if the attempt was given up although silent nodes could still have made it win. */
   readonly abandoned: Broadcast | undefined;
 }
 
-/** The cause of the error of a call that only its own Redlock's keys have kept from the lock. */
-export const UNRELEASED_KEY: Error = new Error(
-  "the key of an earlier lease or attempt could not be released yet",
-);
+/** An attempt that has just been undone. */
+interface UndoneAttempt extends Pick<FailedAttempt, "token" | "undo" | "durationMs"> {
+  /** Its last round of votes. */
+  readonly round: Broadcast;
+  /** Whether a majority has granted, but no validity was left. */
+  readonly hasWonTooLate: boolean;
+}
 
-/** The error of a call that ends with this attempt. */
-export function createRefusal(failure: FailedAttempt, resources: readonly string[]): RedlockError {
-  const {
+/** Finds out why an attempt has failed. */
+export async function explainFailure(
+  { engine, settings, wait }: Call,
+  previous: FailedAttempt | undefined,
+  { token, undo, round, durationMs, hasWonTooLate }: UndoneAttempt,
+): Promise<FailedAttempt> {
+  // Waits for more votes if they can change the reason, so that it does not depend on the order of the replies.
+  const reason = hasWonTooLate ? "late" : await wait.untilDecided(round, lossReason);
+  const { votes, nodes, tally } = round;
+  const rival = findHolder(votes);
+  return {
+    token,
+    undo,
     votes,
-    isAnswered,
-    expired,
+    durationMs,
+    isAnswered: reason === "held",
+    isInterrupted: reason === "unreachable" && lacksOnlyConnections(votes, nodes),
+    expired: reason === "late" ? createLateError(durationMs, settings.ttlMs) : undefined,
+    isOwnKey: reason === "held" && areAllReleasing(votes, engine.nodeGroup.releasing),
     rival,
-    rivalStays,
-    holder,
-    undo: { nodes },
-  } = failure;
-  if (!isAnswered)
-    return new QuorumUnreachableError(resources, votes, nodes, expired && { cause: expired });
-  // A ResourceHeldError would make `tryUsing` skip its work in silence.
-  if (failure.isOwnKey)
-    return new QuorumUnreachableError(resources, votes, nodes, { cause: UNRELEASED_KEY });
-  const silent = nodes - votes.filter((vote) => vote.outcome !== "failed").length;
-  const mayHold = rivalStays && rival.nodes + silent >= quorumSize(nodes);
-  return new ResourceHeldError(resources, votes, mayHold ? rival : holder);
+    rivalStays: rival.id !== undefined && rival.id === previous?.rival.id,
+    holder: rival.nodes >= quorumSize(nodes) ? rival : undefined,
+    abandoned: decideVerdict(tally) ? undefined : round,
+  };
 }
 
 /** One of the failed votes that match, if they are so many that no client can get the lock. */
 export function findBlockingVote(
   { votes, undo: { nodes } }: FailedAttempt,
-  matches: (vote: FailedVote) => unknown,
+  matches: (vote: FailedVote) => boolean,
 ): FailedVote | undefined {
   const matching = votes.filter(
-    (vote): vote is FailedVote => vote.outcome === "failed" && !!matches(vote),
+    (vote): vote is FailedVote => vote.outcome === "failed" && matches(vote),
   );
-  return matching[nodes - quorumSize(nodes)];
+  const spareNodes = nodes - quorumSize(nodes);
+  return matching.length > spareNodes ? matching[spareNodes] : undefined;
 }
 
-/** Throws if the nodes can never grant what was asked for, so that waiting would not help. */
-export function throwIfUnsupported(
-  failure: FailedAttempt,
-  { primitive, settings }: QueueEntry,
-): void {
-  const feature = primitive.label ?? (settings.fencing && "fencing");
-  const vote = findBlockingVote(
-    failure,
-    ({ cause }) => isCrossSlot(cause) || (feature && isForbidden(cause)),
+/** Whether the restart guard keeps so many nodes from voting that nobody can get the lock. */
+export const isBlockedByQuarantine = (failure: FailedAttempt): boolean =>
+  findBlockingVote(failure, (vote) => "quarantinedMs" in vote) !== undefined;
+
+/** Whether any node has granted the attempt. */
+export const hasAnyGrant = ({ votes }: FailedAttempt): boolean =>
+  votes.some(({ outcome }) => outcome === "granted");
+
+/** Whether a majority has answered, and has named neither a holder nor the same rival as before. */
+export const isSplitVote = ({ isAnswered, holder, rivalStays }: FailedAttempt): boolean =>
+  isAnswered && !holder && !rivalStays;
+
+const createLateError = (durationMs: number, ttlMs: number): Error =>
+  new Error(`the answers took ${Math.ceil(durationMs)} ms, too long for a ttlMs of ${ttlMs}`);
+
+/** Whether a majority could have answered if no connection had been lost. */
+function lacksOnlyConnections(votes: readonly Vote[], nodes: number): boolean {
+  const causes = votes.flatMap((vote) => (vote.outcome === "failed" ? vote.cause : []));
+  const others = causes.filter((cause) => !isConnectionLost(cause));
+  return others.length < causes.length && nodes - others.length >= quorumSize(nodes);
+}
+
+/** Whether the nodes name a holder, and only such whose keys this Redlock is still trying to release. */
+function areAllReleasing(votes: readonly Vote[], releasing: ReadonlySet<string>): boolean {
+  const holders = votes.flatMap((vote) =>
+    vote.outcome === "denied" && !vote.free ? [vote.token] : [],
   );
-  if (!vote) return;
-  if (!feature || primitive.resources.length > 1) throw createRefusal(failure, primitive.resources);
-  throw unsupportedError(feature, vote);
+  return (
+    holders.length > 0 && holders.every((token) => token !== undefined && releasing.has(token))
+  );
 }

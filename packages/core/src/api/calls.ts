@@ -1,5 +1,5 @@
-import type { WaitPolicy } from "../acquire/call.ts";
 import type { Engine } from "../acquire/engine.ts";
+import type { WaitPolicy } from "../acquire/wait-policy.ts";
 import { ResourceHeldError } from "../base/errors.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { createLease, type Lease } from "../lease/lease.ts";

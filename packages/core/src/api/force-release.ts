@@ -26,7 +26,7 @@ export async function forceRelease(
   // After the deletion was sent, because the lease releases its keys: they would be gone, as if there had been no lock.
   const own = engine.leases
     .toArray()
-    .filter(({ grant }) => grant.claim.primitive.resources.includes(resource));
+    .filter(({ lock }) => lock.claim.primitive.resources.includes(resource));
   for (const lease of own) lease.lose("it was deleted by forceRelease");
   engine.nodeGroup.background.track(broadcast.complete(), settings.waitUntil);
   const outcome = RELEASE_OUTCOMES[await broadcast.until(majorityAnswer)];

@@ -1,5 +1,5 @@
-import type { WaitPolicy } from "../acquire/call.ts";
 import type { Engine } from "../acquire/engine.ts";
+import type { WaitPolicy } from "../acquire/wait-policy.ts";
 import type { CallOptions, UsingOptions } from "../base/options.ts";
 import type { Settings } from "../base/settings.ts";
 import { normalizeResources } from "../base/validate.ts";

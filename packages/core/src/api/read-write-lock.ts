@@ -72,7 +72,7 @@ function withHint(name: string, kind: LockKind): LockKind {
         error instanceof ResourceHeldError && error !== settings.signal?.reason && !policy?.isTry;
       const isLocal =
         isHeld &&
-        engine.leases.toArray().some(({ grant }) => grant.claim.primitive.resources.includes(name));
+        engine.leases.toArray().some(({ lock }) => lock.claim.primitive.resources.includes(name));
       throw isLocal
         ? new ResourceHeldError(error.resources, error.votes, { ...error, isLocal })
         : error;

@@ -1,12 +1,12 @@
 import { acquire } from "../acquire/acquire.ts";
-import type { WaitPolicy } from "../acquire/call.ts";
 import { closeEngine, createEngine, type Engine, isolateCalls } from "../acquire/engine.ts";
+import type { WaitPolicy } from "../acquire/wait-policy.ts";
 import { RedlockClosedError } from "../base/errors.ts";
 import { RedlockEventEmitter, type RedlockEvents, type ReleaseOutcome } from "../base/events.ts";
 import type { CallOptions, CloseOptions, RedlockOptions, UsingOptions } from "../base/options.ts";
 import { checkNodes, type RedisNode } from "../base/redis-node.ts";
-import { RULES, resolveOptions, type Settings } from "../base/settings.ts";
-import { checkOption, normalizeResources } from "../base/validate.ts";
+import { resolveOptions, type Settings } from "../base/settings.ts";
+import { BOOLEAN, checkOption, normalizeResources, WAITING_MS } from "../base/validate.ts";
 import type { Vote } from "../base/vote.ts";
 import { createLease, type Lease, type LeaseHandle } from "../lease/lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
@@ -16,7 +16,6 @@ import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import { trustNodes } from "../quorum/restart-guard.ts";
 import type { OptionalAsyncDisposable } from "../runtime/async-dispose.ts";
 import { createDeferred } from "../runtime/deferred.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 import {
   checkWork,
   leaseOrNull,
@@ -280,9 +279,9 @@ export class Redlock<Fencing extends boolean = boolean> {
     ...unknown
   }: CloseOptions = {}): Promise<void> {
     this.#engine.nodeGroup.warnings.printUnknown("close", unknown, "graceMs, waitForLeases, drain");
-    checkOption("drain", drain, RULES.autoExtend);
-    checkOption("graceMs", graceMs, RULES.waitMs);
-    checkOption("waitForLeases", waitForLeases, RULES.autoExtend);
+    checkOption("drain", drain, BOOLEAN);
+    checkOption("graceMs", graceMs, WAITING_MS);
+    checkOption("waitForLeases", waitForLeases, BOOLEAN);
     if (!this.#closing) {
       const [promise, resolve] = createDeferred<void>();
       // Set first, because a listener of a `lease.signal` may call this Redlock.
@@ -323,7 +322,8 @@ export class Redlock<Fencing extends boolean = boolean> {
 
   #open(): Engine {
     if (this.#closing) throw new RedlockClosedError();
-    return isWorkerd() ? isolateCalls(this.#engine) : this.#engine;
+    const engine = this.#engine;
+    return engine.nodeGroup.platform.isolatesCalls ? isolateCalls(engine) : engine;
   }
 
   /**

@@ -1,4 +1,3 @@
-import { CancellableWait } from "../acquire/cancellable-wait.ts";
 import type { Engine } from "../acquire/engine.ts";
 import { LeaseLostError, QuorumUnreachableError } from "../base/errors.ts";
 import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
@@ -11,8 +10,8 @@ import { LeaseState } from "../lease/lease-state.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import { Claim } from "../quorum/claim.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
-import { QueueEntry } from "../waiting/queue-entry.ts";
-import { createStreak } from "../waiting/streak.ts";
+import { CancellableWait } from "../waiting/cancellable-wait.ts";
+import { Turn } from "../waiting/turn.ts";
 
 /** Checks a handle, which has come from another process. */
 export function checkHandle(handle: LeaseHandle): void {
@@ -75,18 +74,12 @@ export async function restore(
       );
     }
     const heldSince = localHeldSince(handle, start, leftMs);
-    const grant = {
-      token,
-      owner,
-      claim,
-      deadline,
-      heldSince,
-      place: undefined,
-      // Another process may restore the same handle, so the keys must not outlive this lease.
-      streak: createStreak(start.monotonicMs, 0, settings),
-    };
+    const lock = { token, owner, claim, deadline, heldSince };
+    const turn = new Turn(engine, mutex, settings);
+    // Another process may restore the same handle, so the keys must not outlive this lease.
+    turn.preventStreak();
     claim.hold();
-    const leaseState = new LeaseState(engine, new QueueEntry(mutex, settings), grant, validityMs);
+    const leaseState = new LeaseState(engine, turn, lock, validityMs);
     nodeGroup.events.emit("acquired", { resources, attempts: 1, waitedMs: wait.waitedMs() });
     return leaseState;
   } finally {

@@ -3,6 +3,7 @@ import { type Random, systemRandom } from "../runtime/random.ts";
 import type { RedlockOptions, RestartGuard, UsingOptions } from "./options.ts";
 import type { RedisNode } from "./redis-node.ts";
 import {
+  BOOLEAN,
   checkOptions,
   FRACTION,
   isAllowed,
@@ -11,6 +12,7 @@ import {
   POSITIVE_MS,
   POSITIVE_OR_ENDLESS_MS,
   type Rule,
+  WAITING_MS,
 } from "./validate.ts";
 import { driftMs } from "./validity.ts";
 
@@ -28,11 +30,9 @@ export type Settings = {
   readonly [Name in Exclude<keyof RedlockOptions, Optional>]-?: NonNullable<RedlockOptions[Name]>;
 } & { readonly [Name in Optional]: RedlockOptions[Name] | undefined };
 
-const BOOLEAN: Rule = ["boolean", "true or false"];
-
 const CALL_RULES: Record<keyof UsingOptions, Rule> = {
   ttlMs: LEASE_MS,
-  waitMs: ["number", "0 to Infinity milliseconds", (ms: number) => ms >= 0],
+  waitMs: WAITING_MS,
   retryDelayMs: POSITIVE_MS,
   retryJitter: FRACTION,
   nodeTimeoutMs: POSITIVE_OR_ENDLESS_MS,

@@ -4,6 +4,9 @@ import { findMeantOption } from "./similar-names.ts";
 /** The type of a value, the text for errors, and a further condition. */
 export type Rule = readonly [type: string, rule: string, holds?: (value: never) => unknown];
 
+export const BOOLEAN: Rule = ["boolean", "true or false"];
+/** How long something may be waited for. */
+export const WAITING_MS: Rule = ["number", "0 to Infinity milliseconds", (ms: number) => ms >= 0];
 export const POSITIVE_MS: Rule = [
   "number",
   "a positive number of milliseconds",

@@ -1,4 +1,3 @@
-import { type ActiveWaits, CancellableWait } from "../acquire/cancellable-wait.ts";
 import { LeaseLostError, RedlockClosedError } from "../base/errors.ts";
 import { Events } from "../base/events.ts";
 import { Warnings } from "../nodes/warnings.ts";
@@ -6,6 +5,7 @@ import { onAbort } from "../runtime/abort-listener.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { formatValue } from "../runtime/format-value.ts";
 import type { Random } from "../runtime/random.ts";
+import { type ActiveWaits, CancellableWait } from "../waiting/cancellable-wait.ts";
 import type {
   CandidateOptions,
   ElectionEvents,

@@ -1,6 +1,6 @@
 import { acquire } from "../acquire/acquire.ts";
-import type { HolderDelay } from "../acquire/call.ts";
 import type { Engine } from "../acquire/engine.ts";
+import type { HolderDelay, WaitPolicy } from "../acquire/wait-policy.ts";
 import { checkRedlock } from "../api/calls.ts";
 import type { Redlock } from "../api/redlock.ts";
 import { QuorumUnreachableError, ResourceHeldError } from "../base/errors.ts";
@@ -8,7 +8,7 @@ import { checkGuarded, type Settings } from "../base/settings.ts";
 import { normalizeResources } from "../base/validate.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
-import { MAX_GROWTH } from "../waiting/constants.ts";
+import { MAX_GROWTH } from "../waiting/backoff.ts";
 import { BaseElection } from "./base-election.ts";
 import {
   type ElectionOptions,
@@ -21,6 +21,12 @@ import { QuorumLeaderTerm } from "./leader-term.ts";
 
 /** After this many times `leaseMs` without a majority of the nodes, the election emits an error. */
 const WAIT_LEASES = 4;
+
+/** Candidates need no order, and go on waiting after `waitMs`. */
+const CANDIDATE: WaitPolicy = {
+  ignoresLine: true,
+  hidesRefusal: (code) => code === "RESOURCE_HELD",
+};
 
 /** A candidate attempts after this many retry periods, even if no resignation was reported: messages can get lost. */
 const TRUST_PERIODS = 3;
@@ -111,10 +117,7 @@ export class Election extends BaseElection {
             engine,
             new MutexPrimitive(resources, settings),
             settings,
-            {
-              isCandidate: true,
-              holderDelay,
-            },
+            { ...CANDIDATE, holderDelay },
           );
           return new QuorumLeaderTerm(leaseState, this.#settings, () => this.isHealthy());
         } catch (error) {

@@ -6,7 +6,7 @@ import { findHolder, isComplete, quorumSize, type Tally } from "../base/tally.ts
 import { readDenial, type Vote } from "../base/vote.ts";
 import { siblingKey } from "../nodes/sibling-keys.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
-import type { Grant } from "../waiting/queue-entry.ts";
+import type { HeldLock } from "../waiting/held-lock.ts";
 import type { Leader } from "./election-types.ts";
 
 /** The prefix that makes a lock's key the key of its leader's record. */
@@ -41,7 +41,7 @@ export const recordKeys = (node: RedisNode, key: string): readonly string[] => [
  * Writes the leader's term on every node, for other processes to read. It cannot be part of the lock's own value,
  * because the term is known only after the lock was acquired.
  */
-export function writeRecord({ token, claim }: Grant, ttlMs: number): void {
+export function writeRecord({ token, claim }: HeldLock, ttlMs: number): void {
   const { nodeGroup, settings, primitive, value, fence } = claim;
   const args = [value, `${token} ${fence}`, String(ttlMs)];
   const broadcast = runOnAllNodes(nodeGroup, settings, (node) => ({

@@ -28,7 +28,7 @@ export class QuorumLeaderTerm implements LeaderTerm {
     settings: ElectionSettings,
     isHealthy: () => Promise<boolean>,
   ) {
-    const { heldSince, claim } = leaseState.grant;
+    const { heldSince, claim } = leaseState.lock;
     const { clock, background } = leaseState.nodeGroup;
     this.term = claim.fence as number;
     this.#leaseState = leaseState;
@@ -93,8 +93,8 @@ export class QuorumLeaderTerm implements LeaderTerm {
   }
 
   #writeRecord(ttlMs: number): void {
-    const { grant, nodeGroup } = this.#leaseState;
-    writeRecord(grant, ttlMs);
+    const { lock, nodeGroup } = this.#leaseState;
+    writeRecord(lock, ttlMs);
     this.#recordAtMs = nodeGroup.clock.monotonicMs() + ttlMs / 2;
   }
 }

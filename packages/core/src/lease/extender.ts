@@ -19,7 +19,7 @@ import type { Vote, VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { type Instant, keepProcessAlive, readClocks } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
-import type { QueuedLease } from "../waiting/queue-entry.ts";
+import type { QueuedLease } from "../waiting/held-lock.ts";
 import { repairAbsentNodes, repairFreeNodes } from "./repair.ts";
 
 /** Time to add to a lease. */
@@ -178,9 +178,8 @@ export class Extender {
 
   /** How long until the answers to the extension in flight are so late that this process must have been busy. */
   unreadMs(): number {
-    const { nodeGroup, grant, settings } = this.#lease;
-    if (!this.#isAutomatic || !this.isRunning || !grant.claim.keyStates.isExtending)
-      return Infinity;
+    const { nodeGroup, lock, settings } = this.#lease;
+    if (!this.#isAutomatic || !this.isRunning || !lock.claim.keyStates.isExtending) return Infinity;
     const now = this.#now();
     if (this.#holdLimitMs(now) <= 0) return Infinity;
     const limitMs = Math.max(this.#ttlMs * EXTEND_AT, roundTimeoutMs(nodeGroup.nodes, settings));
@@ -229,7 +228,7 @@ export class Extender {
     if (lease.nodeGroup.background.isClosed) return { outcome: "unknown", votes: [] };
     const from = this.#now();
     this.#sentMs = from.monotonicMs;
-    const { claim } = lease.grant;
+    const { claim } = lease.lock;
     // A process that is this late may be too busy to answer a request for the script's text in time.
     const isUrgent = this.#isAutomatic && !this.#failure && leftMs < ttlMs * URGENT_AT;
     const broadcast = claim.extend(ttlMs, leftMs, isUrgent);
@@ -255,11 +254,11 @@ export class Extender {
   }
 
   get #extendAt(): number {
-    return this.#lease.grant.claim.primitive.extendAt ?? EXTEND_AT;
+    return this.#lease.lock.claim.primitive.extendAt ?? EXTEND_AT;
   }
 
   #holdLimitMs(now: Instant): number {
-    return this.#lease.settings.maxHoldMs - elapsedMs(this.#lease.grant.heldSince, now);
+    return this.#lease.settings.maxHoldMs - elapsedMs(this.#lease.lock.heldSince, now);
   }
 
   #now(): Instant {

@@ -10,12 +10,12 @@ import { type Instant, readClocks, WATCH_STEP_MS } from "../runtime/clock.ts";
 import type { Link, LinkedList } from "../runtime/linked-list.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
-import type { LocalQueue } from "../waiting/local-queue.ts";
-import type { Grant, QueueEntry } from "../waiting/queue-entry.ts";
+import type { HeldLock } from "../waiting/held-lock.ts";
 import type { Subscriptions } from "../waiting/subscriptions.ts";
+import type { Turn } from "../waiting/turn.ts";
 import { type ExtendedLease, Extender } from "./extender.ts";
 import { LossNotice } from "./loss-notice.ts";
-import { passOn, wereKeysGone } from "./release.ts";
+import { remainingMinHoldMs, wereKeysGone } from "./release.ts";
 
 const collected =
   typeof FinalizationRegistry === "undefined"
@@ -36,7 +36,6 @@ type State = "held" | "released" | "lost" | "handed over";
 /** What the leases of one Redlock share. */
 export interface LeaseHost {
   readonly nodeGroup: NodeGroup;
-  readonly queue: LocalQueue;
   readonly timer: SharedTimer;
   readonly subscriptions: Subscriptions;
   /** The leases that have not ended, and their count for `close`. */
@@ -52,11 +51,11 @@ export class LeaseState implements ExtendedLease {
   readonly nodeGroup: NodeGroup;
   readonly settings: Settings;
   readonly resources: readonly string[];
-  readonly grant: Grant;
+  readonly lock: HeldLock;
   readonly extender: Extender;
   readonly notice: LossNotice;
   readonly #host: LeaseHost;
-  readonly #entry: QueueEntry;
+  readonly #turn: Turn;
   readonly #link: Link<LeaseState>;
   #state: State = "held";
   #deadline: Instant;
@@ -67,19 +66,19 @@ export class LeaseState implements ExtendedLease {
   #release: Promise<ReleaseOutcome> | undefined;
 
   /** @param leftMs - How long the lease still lasts. */
-  constructor(host: LeaseHost, entry: QueueEntry, grant: Grant, leftMs: number) {
+  constructor(host: LeaseHost, turn: Turn, lock: HeldLock, leftMs: number) {
     this.nodeGroup = host.nodeGroup;
-    this.settings = entry.settings;
-    this.resources = entry.primitive.resources;
-    this.grant = grant;
+    this.settings = turn.settings;
+    this.resources = turn.primitive.resources;
+    this.lock = lock;
     this.#host = host;
-    this.#entry = entry;
-    this.#deadline = grant.deadline;
+    this.#turn = turn;
+    this.#deadline = lock.deadline;
     this.extender = new Extender(this, leftMs);
     this.notice = new LossNotice(host.nodeGroup, this.resources);
     this.#link = host.leases.add(this);
     host.leaseCount.add();
-    host.queue.hold(entry, this);
+    turn.hold(this);
     this.schedule(leftMs);
   }
 
@@ -120,7 +119,7 @@ export class LeaseState implements ExtendedLease {
    */
   renew(deadline: Instant, votes: Readonly<VotesByNode>): void {
     if (this.#state !== "held") return;
-    if (this.#leftMs() <= 0 && !this.grant.claim.keyStates.haveKept(votes)) return;
+    if (this.#leftMs() <= 0 && !this.lock.claim.keyStates.haveKept(votes)) return;
     const before = this.#deadline;
     this.#deadline = laterDeadline(before, deadline, readClocks(this.nodeGroup.clock));
     this.#unreadTurns = 0;
@@ -136,10 +135,10 @@ export class LeaseState implements ExtendedLease {
   lose(why: string, votes?: readonly Vote[]): void {
     if (this.#state !== "held") return;
     this.#end("lost");
-    this.#host.queue.leave(this.#entry);
+    this.#turn.end();
     // Before the signal aborts, because its listeners may acquire the lock again.
-    if (this.settings.keepLostKeys) this.grant.claim.letGo();
-    else this.grant.claim.release();
+    if (this.settings.keepLostKeys) this.lock.claim.letGo();
+    else this.lock.claim.release();
     this.notice.report(why, votes);
     // Other leases are meant to expire, or belong to work that may still look at them.
     if (this.#isTracked && this.extender.isAutomatic) this.notice.warnIfUnseen();
@@ -157,8 +156,8 @@ export class LeaseState implements ExtendedLease {
   handOver(): void {
     if (!this.remainingMs()) throw this.notHeldError();
     this.#end("handed over");
-    this.#host.queue.leave(this.#entry);
-    this.grant.claim.letGo();
+    this.#turn.end();
+    this.lock.claim.letGo();
     this.nodeGroup.events.emit("handedOver", { resources: this.resources });
   }
 
@@ -198,29 +197,25 @@ export class LeaseState implements ExtendedLease {
   async #startRelease(leftMs: number, minHoldMs: number): Promise<ReleaseOutcome> {
     if (this.#state === "handed over") return "expired";
     if (leftMs) this.#end("released");
-    const { grant, deadline, resources } = this;
-    const broadcast = passOn(this.#host.queue, {
-      entry: this.#entry,
-      grant,
-      deadline,
-      ttlMs: this.extender.ttlMs,
-      leftMs,
-      minHoldMs,
-    });
+    const { lock, deadline, resources } = this;
+    const now = readClocks(this.nodeGroup.clock);
+    const keepMs = leftMs > 0 ? remainingMinHoldMs(lock, minHoldMs, now) : 0;
+    const { ttlMs } = this.extender;
+    const broadcast = this.#turn.release({ lock, deadline, ttlMs, leftMs, keepMs, now });
     const outcome = RELEASE_OUTCOMES[(await broadcast?.until(majorityAnswer)) ?? "yes"];
-    if (leftMs === UNKNOWN && broadcast) await grant.claim.keyStates.untilKept(broadcast);
+    if (leftMs === UNKNOWN && broadcast) await lock.claim.keyStates.untilKept(broadcast);
     // The local waiters of other locks are all in the queue, and listen to no channel.
-    const { capacity, wakesAll, channels } = this.#entry.primitive;
+    const { capacity, wakesAll, channels } = this.#turn.primitive;
     if (capacity > 1 || wakesAll) this.#host.subscriptions.notifyLocally(channels[0] as string);
     const votesByNode = broadcast?.votesByNode ?? [];
     const votes = receivedVotes(votesByNode);
-    if (leftMs === UNKNOWN && !grant.claim.keyStates.haveKept(votesByNode)) {
+    if (leftMs === UNKNOWN && !lock.claim.keyStates.haveKept(votesByNode)) {
       this.notice.report(...this.#describeExpiry());
     } else if (
       outcome === "expired" &&
       leftMs &&
       this.#leftMs() > 0 &&
-      wereKeysGone(grant.claim, votesByNode)
+      wereKeysGone(lock.claim, votesByNode)
     ) {
       this.notice.report("its keys were gone before its release", votes);
     }

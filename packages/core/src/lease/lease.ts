@@ -42,9 +42,9 @@ export class Lease<out Fencing extends boolean = boolean> {
   /** @internal */
   constructor(leaseState: LeaseState) {
     this.#leaseState = leaseState;
-    this.resources = leaseState.grant.claim.primitive.resources;
-    this.token = leaseState.grant.token;
-    this.fencingToken = leaseState.grant.claim.fence as typeof this.fencingToken;
+    this.resources = leaseState.lock.claim.primitive.resources;
+    this.token = leaseState.lock.token;
+    this.fencingToken = leaseState.lock.claim.fence as typeof this.fencingToken;
   }
 
   /**
@@ -69,7 +69,7 @@ export class Lease<out Fencing extends boolean = boolean> {
 
   /** What each node answered to the acquisition. Late answers are added. */
   get votes(): readonly Vote[] {
-    return this.#leaseState.grant.claim.votes;
+    return this.#leaseState.lock.claim.votes;
   }
 
   /** How long the lease lasts, in milliseconds. 0 after it was lost, released or handed over. Reads the clocks. */
@@ -161,11 +161,11 @@ export class Lease<out Fencing extends boolean = boolean> {
   handOver(): LeaseHandle {
     const {
       extender: { ttlMs },
-      grant,
+      lock,
       deadline,
       settings,
     } = this.#leaseState;
-    const { token, owner, heldSince, claim } = grant;
+    const { token, owner, heldSince, claim } = lock;
     const { resources, fencingToken } = this;
     const { label } = claim.primitive;
     // `restore` only knows plain locks.

@@ -1,7 +1,7 @@
 import { roundTimeoutMs } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
-import type { QueuedLease } from "../waiting/queue-entry.ts";
+import type { QueuedLease } from "../waiting/held-lock.ts";
 
 /** A refused repair is sent again after up to this part of the timeout. */
 const REPAIR_AGAIN_AT = 1 / 20;
@@ -9,7 +9,7 @@ const REPAIR_AGAIN_AT = 1 / 20;
 /** After a renewal, sets the keys again on all nodes that have none. */
 export function repairFreeNodes(lease: QueuedLease, votes: readonly Vote[]): void {
   votes.forEach((vote, index) => {
-    if (vote.outcome === "denied" && vote.free) lease.grant.claim.repair(index, lease.possibleMs());
+    if (vote.outcome === "denied" && vote.free) lease.lock.claim.repair(index, lease.possibleMs());
   });
 }
 
@@ -22,7 +22,7 @@ export async function repairAbsentNodes(
   lease: QueuedLease,
   votes: readonly Vote[],
 ): Promise<boolean> {
-  const { claim } = lease.grant;
+  const { claim } = lease.lock;
   const { nodes, background } = claim.nodeGroup;
   const absent = [...votes.keys()].filter(
     (index) => votes[index]?.outcome === "denied" && !claim.keyStates.hasPromised(index),

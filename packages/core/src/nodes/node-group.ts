@@ -2,6 +2,7 @@ import type { Events } from "../base/events.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import { quorumSize } from "../base/tally.ts";
 import type { Clock } from "../runtime/clock.ts";
+import { detectPlatform } from "../runtime/platform.ts";
 import { Background } from "./background.ts";
 import { NodeHealth, type Surroundings } from "./node-health.ts";
 import { ServerIdentities } from "./server-identities.ts";
@@ -26,6 +27,7 @@ export function createNodeGroup(
 ): NodeGroup {
   const surroundings = {
     clock,
+    platform: detectPlatform(),
     events,
     warnings: new Warnings(clock),
     background: new Background(clock),

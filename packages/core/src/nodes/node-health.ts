@@ -1,7 +1,7 @@
 import type { Events } from "../base/events.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
 import type { Clock } from "../runtime/clock.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
+import type { Platform } from "../runtime/platform.ts";
 import type { Background } from "./background.ts";
 import { isCrossSlot, isRefusal, type OnVote } from "./run-script.ts";
 import type { Warnings } from "./warnings.ts";
@@ -30,6 +30,7 @@ export const CANCELLED: Error = new Error("cancelled: its answer was no longer n
 /** Where the parts of one Redlock get the time and report to. */
 export interface Surroundings {
   readonly clock: Clock;
+  readonly platform: Platform;
   readonly events: Events;
   readonly warnings: Warnings;
   readonly background: Background;
@@ -119,7 +120,7 @@ export class NodeHealth {
   }
 
   #recordFailure(vote: FailedVote, sets: boolean): void {
-    const { events, warnings, background } = this.#surroundings;
+    const { events, warnings, background, platform } = this.#surroundings;
     const { node, cause, quarantinedMs = sets && isRefusal(cause) ? REFUSING_MS : 0 } = vote;
     const [nowMs, untilMs] = [this.#nowMs(), this.#failingUntilMs];
     this.#failingUntilMs = Math.max(untilMs ?? 0, nowMs + quarantinedMs);
@@ -131,8 +132,9 @@ export class NodeHealth {
       cancel: background.schedule(PATIENCE_MS, () => this.#warn()),
     };
     this.#warning.vote = vote;
-    // In workerd the timer may have ended with its request. After a timeout, the request is about to end.
-    if (nowMs > this.#warning.dueMs || (this.#timeouts > 0 && isWorkerd())) this.#warn();
+    // In a Worker the timer may have ended with its request.
+    const isOverdue = nowMs > this.#warning.dueMs;
+    if (isOverdue || (this.#timeouts > 0 && platform.warnsAtFirstTimeout)) this.#warn();
   }
 
   #warn(): void {

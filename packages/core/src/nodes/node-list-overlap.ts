@@ -48,7 +48,7 @@ function countShared(
 ): number {
   const isNamed = (name: string): boolean => !isPlaceholder(name) && others.includes(name);
   const placeholders = countPlaceholders(others);
-  // If all servers have other names there, nothing shows which of them have lost their data.
+  // A list of the same length without a common name is taken for the same servers under other names.
   if (others.length === names.length && !placeholders && !names.some(isNamed)) return names.length;
   const list = others.join("\n");
   // A server may have another name here. One that has lost its data is recognised by its name.

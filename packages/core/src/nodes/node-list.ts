@@ -3,7 +3,6 @@ import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import { keepProcessAlive } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 import { CommandOptions } from "./command-options.ts";
 import type { NodeGroup } from "./node-group.ts";
 import { chooseList, findConflict, type StoredList } from "./node-list-overlap.ts";
@@ -48,8 +47,8 @@ export class NodeListCheck {
     const isDue = this.#nodeGroup.clock.monotonicMs() >= this.#dueMs;
     if (isDue && this.#verdict?.mismatch) this.#verdict = undefined;
     const mustWait = onNodeListMismatch === "refuse" && !this.#verdict;
-    // In workerd the comparison of another request may never end.
-    if (isDue || (mustWait && isWorkerd())) this.#comparison = this.#compare(settings);
+    const needsOwnComparison = mustWait && this.#nodeGroup.platform.isolatesCalls;
+    if (isDue || needsOwnComparison) this.#comparison = this.#compare(settings);
     if (mustWait) await keepProcessAlive(this.#nodeGroup.clock, this.#comparison);
     return this.#verdict?.mismatch;
   }

@@ -1,8 +1,8 @@
-import { CancellableWait } from "../acquire/cancellable-wait.ts";
-import { UNRELEASED_KEY } from "../acquire/failed-attempt.ts";
+import { UNRELEASED_KEY } from "../acquire/refusal.ts";
 import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
+import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import { emitFailure, emitHit, type OnceCall, ROUNDS, retrySettings } from "./once-call.ts";
 import type { Finding } from "./shared-rounds.ts";
 

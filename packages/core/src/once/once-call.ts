@@ -1,5 +1,5 @@
-import { describeRefusal } from "../acquire/acquire.ts";
 import type { Engine } from "../acquire/engine.ts";
+import { describeRefusal } from "../acquire/refusal.ts";
 import { checkRedlock } from "../api/calls.ts";
 import type { Redlock } from "../api/redlock.ts";
 import type { RedlockEvents } from "../base/events.ts";

@@ -1,6 +1,6 @@
 import { acquire } from "../acquire/acquire.ts";
-import type { LookupPolicy } from "../acquire/call.ts";
 import type { Engine } from "../acquire/engine.ts";
+import type { LookupPolicy } from "../acquire/wait-policy.ts";
 import { QuorumUnreachableError } from "../base/errors.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
@@ -11,7 +11,7 @@ import { siblingKey } from "../nodes/sibling-keys.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import type { Claim } from "../quorum/claim.ts";
 import type { Contents, Primitive } from "../quorum/primitive.ts";
-import { MAX_GROWTH } from "../waiting/constants.ts";
+import { MAX_GROWTH } from "../waiting/backoff.ts";
 import { Records, type ResultRecord } from "./records.ts";
 import { type Grants, STORE, withRecord } from "./result-scripts.ts";
 
@@ -20,6 +20,9 @@ const RECORD_PREFIX = "result-00gd0:";
 
 /** A record outlives its result by at least this long, so that callers that poll still find it. */
 const TAIL_MS = 5_000;
+
+/** A lookup reports its end itself, because it may still find a result after a refusal. */
+const hidesRefusal = (): boolean => true;
 
 /**
  * The lock of one call of `once` or `forget`. Its acquisition reads the records of a majority, and raises their fences.
@@ -56,18 +59,24 @@ export class ResultLock {
 
   /** The same, but resolves with undefined if the policy finds that the call needs no lock any more. */
   acquireUnlessNeedless(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
-    return acquire(this.#engine, this.#primitive("always"), settings, policy);
+    return acquire(this.#engine, this.#primitive("always"), settings, { ...policy, hidesRefusal });
   }
 
   /** Waits for the lock as a caller of `once`, or resolves with undefined as soon as there is a result. */
   acquireOrFindResult(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
     const retryDelayMs = Math.min(settings.retryDelayMs, TAIL_MS / MAX_GROWTH / 4);
-    return acquire(this.#engine, this.#lookupPrimitive(), { ...settings, retryDelayMs }, policy);
+    const primitive = this.#lookupPrimitive();
+    return acquire(
+      this.#engine,
+      primitive,
+      { ...settings, retryDelayMs },
+      { ...policy, hidesRefusal },
+    );
   }
 
   /** Lets the release of the lease store a record. Returns its token. */
   propose(
-    { grant: { claim } }: LeaseState,
+    { lock: { claim } }: LeaseState,
     payload: string,
     untilMs: number,
     tailMs: number = TAIL_MS,
@@ -101,7 +110,7 @@ export class ResultLock {
       ...this.#primitive(grants),
       // In one queue, `forget` and a runner that stores again would wait behind all callers, and hits behind them.
       queues: [`${key}\0results`],
-      // Those two go first. Otherwise callers whose work throws would pass the lock on among themselves for ever.
+      // Those two go first. Otherwise callers whose work throws would keep the lock among themselves for ever.
       acquire: (...args) =>
         this.#ask(this.#engine.queue.hasWaiters(key) ? "never" : grants, ...args),
       retry: () => ({

@@ -9,7 +9,6 @@ import { CANCELLED, type NodeHealth } from "../nodes/node-health.ts";
 import { failedVote, type OnVote, requestVote, timeoutError } from "../nodes/run-script.ts";
 import type { ScriptCall } from "../nodes/script.ts";
 import { afterTimeout, WATCH_STEP_MS } from "../runtime/clock.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 
 /** Whether the missing votes can change neither the majority's answer nor the reason for a refusal. */
 export const isDecidedByMajority = (tally: Tally): boolean =>
@@ -67,14 +66,15 @@ export class Broadcast {
   readonly #connecting: readonly RedisNode[];
 
   constructor(nodeGroup: NodeGroup, request: BroadcastRequest) {
-    const { nodes, identities } = nodeGroup;
+    const { nodes, identities, platform } = nodeGroup;
     this.#nodeGroup = nodeGroup;
     this.#request = request;
     this.#options = new CommandOptions(request.key);
     this.#missing = nodes.length;
     this.#tally = { nodes: nodes.length, granted: 0, denied: 0, failed: 0 };
     this.votesByNode = Array(nodes.length).fill(undefined);
-    this.#commands = nodes.length > 1 && isWorkerd() ? this.#createCommands() : undefined;
+    this.#commands =
+      nodes.length > 1 && platform.cancelsCommands ? this.#createCommands() : undefined;
     nodeGroup.background.work.add();
     nodes.forEach((node, index) => {
       const options = this.#commands?.[index] ?? this.#options;

@@ -10,7 +10,6 @@ import { failedVote, type OnVote, requestVote } from "../nodes/run-script.ts";
 import type { ScriptCall } from "../nodes/script.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { shortLived } from "../runtime/short-lived.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 import type { Broadcast, BroadcastRequest } from "./broadcast.ts";
 import { isStoredByQuorum, nextTokenAbove } from "./fencing-token.ts";
 import { KeyRelease, type ReleasedKeys, type ReleaseOptions } from "./key-release.ts";
@@ -87,8 +86,8 @@ export class Claim implements Contents, ReleasedKeys {
   acquire(connectMs: number, wrap?: WrapCall, previous?: PreviousAttempt): Broadcast {
     const { settings, value, fence } = this;
     const set: BroadcastRequest["send"] = (node, index, onVote, roundOptions) => {
-      // The command outlives its round, so that a late grant is noticed. A Worker has too few connections for that.
-      const options = isWorkerd() ? roundOptions : this.writeOptions;
+      // If it can, the command outlives its round, so that a late grant is noticed.
+      const options = this.nodeGroup.platform.cancelsCommands ? roundOptions : this.writeOptions;
       // It is too late to set the keys, but the answer helps to explain the failure.
       if (this.#release) return requestVote(node, this.#asked.read(node, this, 0), options, onVote);
       const plain = this.#asked.acquire(node, { value, fence }, settings.ttlMs);

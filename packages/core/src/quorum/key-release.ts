@@ -14,7 +14,6 @@ import {
 import type { ScriptCall } from "../nodes/script.ts";
 import { atMost } from "../runtime/clock.ts";
 import { shortLived } from "../runtime/short-lived.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 import { Broadcast, isDecidedByMajority } from "./broadcast.ts";
 import type { KeyStates } from "./key-states.ts";
 import type { Primitive, WrapCall } from "./primitive.ts";
@@ -79,14 +78,15 @@ export class KeyRelease {
 
   /** A command to set the keys was answered after the release had begun. It may have been executed after it. */
   onLateAnswer(index: number, { outcome }: Vote): void {
-    const { writeOptions } = this.#keys;
+    const { writeOptions, nodeGroup } = this.#keys;
+    const { cancelsCommands } = nodeGroup.platform;
     const { refusal } = this.#options;
     if (this.#keys.primitive.ignoresToken) return;
     // The first release is still to come.
     if (refusal && !refusal.votesByNode[index]) return;
     // A Worker needs the connection back when the repetitions end, which aborts `writeOptions`.
     if (outcome === "granted" && this.#mayHaveOvertaken(index))
-      this.#send(index, isWorkerd() ? writeOptions : new CommandOptions(writeOptions.key));
+      this.#send(index, cancelsCommands ? writeOptions : new CommandOptions(writeOptions.key));
     else if (outcome !== "denied") return;
     this.#repeatIfNeeded(index);
   }
@@ -165,8 +165,9 @@ export class KeyRelease {
       // Some drivers keep the process alive as long as a command has no answer.
       options?.abort();
       if (!keyStates.mayExist(index)) break;
-      // A late command may have set the keys meanwhile. A Worker has too few connections to spend on a minority.
-      if ((leftMs <= 0 && keyStates.leftMs <= 0) || (isWorkerd() && this.#isMajorityFree())) {
+      // The time is read again, because a late command may have set the keys meanwhile.
+      const haveExpired = leftMs <= 0 && keyStates.leftMs <= 0;
+      if (haveExpired || (nodeGroup.platform.leavesKeysOnMinority && this.#isMajorityFree())) {
         writeOptions.abort();
         break;
       }

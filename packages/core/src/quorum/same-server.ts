@@ -3,7 +3,6 @@ import { isComplete } from "../base/tally.ts";
 import type { Vote, VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { failedVote, isRefusal, type OnVote, requestVote } from "../nodes/run-script.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 import { Broadcast, type BroadcastRequest } from "./broadcast.ts";
 import type { KeyStates } from "./key-states.ts";
 
@@ -56,12 +55,12 @@ export function broadcastToSeparateServers(
 }
 
 /** Whether to compare the nodes at once, because there may be no time for that after their votes. */
-function expectsDoubt({ health }: NodeGroup, keyStates: KeyStates): boolean {
+function expectsDoubt({ health, platform }: NodeGroup, keyStates: KeyStates): boolean {
   // A lease that has waited for a late answer may be close to its deadline.
   if (!keyStates.isMajority((index) => keyStates.isSeparate(index))) return true;
   // A Worker may have cancelled the grant of a distant node, whose timeout is too short for two round trips.
   return (
-    isWorkerd() &&
+    platform.cancelsCommands &&
     health.some(({ isSuspected }, index) => !isSuspected && !keyStates.isSeparate(index))
   );
 }

@@ -1,5 +1,13 @@
 import type { Settings } from "../base/settings.ts";
-import { MAX_GROWTH, SPLIT_SPREAD } from "./constants.ts";
+
+/** Outside a line, the delay grows to this many times its first value. */
+export const MAX_GROWTH = 10;
+
+/** The delay doubles with each failed attempt, so it is at its longest after this many. */
+export const FAILURES_UNTIL_LONGEST: number = Math.ceil(Math.log2(MAX_GROWTH));
+
+/** After a split vote the competitors spread over this many times the duration of an attempt. */
+const SPLIT_SPREAD = 8;
 
 /**
  * How long to wait after a failed attempt. Considerably longer than a majority takes to answer, as the Redis

@@ -50,24 +50,3 @@ export const LINGER_MS = 1_000;
 
 /** It ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
 export const UNHEARD_RELEASES = 4;
-
-/** The tasks of a process pass a lock on among themselves for this part of `retryDelayMs`, which needs no command. */
-export const STREAK_DELAYS = 0.5;
-
-/** If other processes wait, they do so at most this often for each task, so that short holds keep their short waits. */
-export const HAND_OFFS_PER_TASK = 3;
-
-/** The next task takes over a lease's keys while this part of its TTL is left, because that is as good as a new one. */
-export const FRESH = 0.9;
-
-/** Ratio of yielding to reserving time, of a task that waits for several resources. */
-export const YIELDING_RATIO = 10;
-
-/** Outside a line, the delay grows to this many times its first value. */
-export const MAX_GROWTH = 10;
-
-/** After a split vote the competitors spread over this many times the duration of an attempt. */
-export const SPLIT_SPREAD = 8;
-
-/** After a split vote, silent nodes get as long again as the majority took, and at least this part of their timeout. */
-export const SPLIT_PATIENCE = 0.02;

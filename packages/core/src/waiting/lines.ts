@@ -7,25 +7,27 @@ import { lineChannel, lineKey } from "../nodes/sibling-keys.ts";
 import { quote } from "../runtime/format-value.ts";
 import { sha1 } from "../runtime/sha1.ts";
 import { shortLived } from "../runtime/short-lived.ts";
-import { isWorkerd } from "../runtime/workerd.ts";
 import { type LineAction, lineScript, parseLineVote } from "./line-script.ts";
 
 /** How many refused lines are remembered. Forgetting them costs a command each. */
 const MOST_REFUSED = 1_000;
 
-/** In workerd each call waits by itself. Their numbers keep those in order that draw the same ticket. */
-let workerCalls = 0;
+let isolatedCalls = 0;
+
+/** Four characters that grow with each call. They keep isolated calls in order that draw the same ticket. */
+const nextCallNumber = (): string => (isolatedCalls++ % 36 ** 4).toString(36).padStart(4, "0");
 
 /** What one Redlock knows about the lines on its nodes. */
 export class Lines {
   readonly nodeGroup: NodeGroup;
   /** Lines whose key a node does not allow beside the lock's, each with the name of that node. */
   readonly #refused = new Set<string>();
-  readonly #number = isWorkerd() ? (workerCalls++ % 36 ** 4).toString(36).padStart(4, "0") : "";
+  readonly #number: string;
   #processId: string | undefined;
 
   constructor(nodeGroup: NodeGroup) {
     this.nodeGroup = nodeGroup;
+    this.#number = nodeGroup.platform.isolatesCalls ? nextCallNumber() : "";
   }
 
   /** What the lines call this process. It is derived from the first token that waits. */

@@ -1,25 +1,7 @@
-import type { Arrival, Inheritance, QueuedLease, QueueEntry } from "./queue-entry.ts";
-
-/** The calls of this process for one resource. */
-interface Queue {
-  readonly capacity: number;
-  /** Those that hold it or compete for it. */
-  readonly active: QueueEntry[];
-  /** Those that do not hold it yet, in the order of their calls. */
-  readonly waiting: Set<QueueEntry>;
-  /** How many compete, and how many may: only one after a refusal, and one more after each success. */
-  competing: number;
-  width: number;
-  /** The calls that have come since the last visit to the line on the nodes. */
-  arrival?: Arrival | undefined;
-}
-
-const isFull = ({ active, capacity, competing, width }: Queue): boolean =>
-  active.length >= capacity || competing >= width;
-
-/** Whether `entry` wants no resource that `other` does not want. */
-const isWithin = (entry: QueueEntry, other: QueueEntry): boolean =>
-  entry.primitive.queues.every((name) => other.primitive.queues.includes(name));
+import type { QueuedLease } from "./held-lock.ts";
+import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
+import { ResourceQueue } from "./resource-queue.ts";
+import type { Succession } from "./streak.ts";
 
 /** Whether a call wants neither a read lock nor one of a semaphore's permits, of which there may be only one. */
 const isPlainLock = ({ primitive }: QueueEntry): boolean =>
@@ -27,20 +9,23 @@ const isPlainLock = ({ primitive }: QueueEntry): boolean =>
 
 /**
  * The calls of one Redlock wait in a queue for each resource, first in, first out. While the lock is taken, only the first
- * one competes with other processes.
+ * one competes with other processes. A call uses this class through its `Turn`.
  *
  * A call that cannot have all its resources yet is passed by calls that want only some of them. It keeps no resource
  * while it waits for another one, which rules out deadlocks.
  */
 export class LocalQueue {
-  readonly #queues = new Map<string, Queue>();
+  readonly #queues = new Map<string, ResourceQueue>();
 
   /** Puts a call at the end of its queues. */
   enter(entry: QueueEntry): void {
     const { queues } = entry.primitive;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
-      if (queues.length === 1 && queue.waiting.size > 0) entry.arrival = queue.arrival ??= {};
+      if (queues.length === 1 && queue.waiting.size > 0) {
+        queue.arrival ??= {};
+        entry.arrival = queue.arrival;
+      }
       queue.waiting.add(entry);
     }
   }
@@ -60,9 +45,8 @@ export class LocalQueue {
 
   /** How many other calls wait in the longest of its queues. */
   countOthers({ primitive }: QueueEntry): number {
-    return (
-      Math.max(...primitive.queues.map((name) => this.#queues.get(name)?.waiting.size ?? 1)) - 1
-    );
+    const lengths = primitive.queues.map((name) => this.#queues.get(name)?.waiting.size ?? 1);
+    return Math.max(...lengths) - 1;
   }
 
   /**
@@ -71,11 +55,8 @@ export class LocalQueue {
    * @param isLast - Whether this is the last attempt. It need not respect reservations, and may pass other calls.
    */
   begin(entry: QueueEntry, isLast = false): QueueEntry | undefined {
-    // A lease that turns out to have expired makes room. This call is among those that wait for it.
-    entry.onTurn = () => {};
-    this.findHolder(entry.primitive.queues);
-    entry.onTurn = undefined;
-    const predecessor = this.#predecessor(entry, isLast);
+    this.#removeExpiredHolders(entry);
+    const predecessor = this.#findPredecessor(entry, isLast);
     if (predecessor && isLast && this.#mayPass(entry)) {
       // The call does not count as a competitor, or a stream of such calls would keep the others from their turn. It
       // leaves its ticket to the calls that came with it.
@@ -94,12 +75,13 @@ export class LocalQueue {
   }
 
   /** Notes a failed attempt. Returns whether the call goes on competing, or has to wait for an earlier one. */
-  fail(entry: QueueEntry, createError: QueueEntry["lastFailure"]): boolean {
-    entry.lastFailure = createError;
+  fail(entry: QueueEntry, createRefusal: CreateRefusal): boolean {
+    entry.createRefusal = createRefusal;
     const queue = this.#queues.get(entry.activeIn[0] as string);
     if (!queue || queue.capacity === 1) return true;
+    // The semaphore is full, or a writer has the lock. One call is enough to find out when that ends.
+    queue.maxCompetitors = 1;
     const [first] = queue.waiting;
-    queue.width = 1;
     if (first !== entry) this.#activate(entry, []);
     return first === entry;
   }
@@ -107,58 +89,59 @@ export class LocalQueue {
   /** Lets other calls have the resources of a call until its next attempt, except the one for which it waits. */
   pause(entry: QueueEntry, resource: number | undefined): void {
     const { queues } = entry.primitive;
-    if (queues.length > 1)
-      this.#activate(
-        entry,
-        queues.filter((_, index) => index === resource),
-      );
+    if (queues.length === 1) return;
+    const kept = queues.filter((_, index) => index === resource);
+    this.#activate(entry, kept);
   }
 
-  /** Notes that a call has a lease. `tryAcquire` and `restore` have not waited. */
-  hold(entry: QueueEntry, lease: QueuedLease): void {
+  /**
+   * Notes that a call has a lease. `tryAcquire` and `restore` have not waited.
+   *
+   * @param succession - What the calls get that may compete now.
+   */
+  hold(entry: QueueEntry, lease: QueuedLease, succession: Succession | undefined): void {
     const { queues, capacity } = entry.primitive;
     this.#activate(entry, queues);
     entry.lease = lease;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
-      queue.competing--;
-      if (!queue.waiting.delete(entry)) continue;
-      // The readers that have waited behind this one's ticket go with it.
-      const leads = capacity === Infinity && lease.grant.place?.hasWaited;
-      queue.width += capacity === Infinity ? Infinity : 1;
-      this.#admit(name, leads ? { grant: lease.grant, hasKeys: false } : undefined);
+      queue.competitors--;
+      const hasWaited = queue.waiting.delete(entry);
+      if (!hasWaited) continue;
+      // Where one reader has got in, all can.
+      queue.maxCompetitors = capacity === Infinity ? Infinity : queue.maxCompetitors + 1;
+      this.#admit(name, succession);
     }
   }
 
-  /** Removes a call that has given up or released its lock. Its heir, if it has one, competes in its place. */
-  leave(entry: QueueEntry, heir?: QueueEntry, inheritance?: Inheritance): void {
+  /** Removes a call that has given up or released its lock. Its successor, if it has one, competes in its place. */
+  leave(entry: QueueEntry, successor?: QueueEntry, succession?: Succession): void {
     const { queues } = entry.primitive;
     for (const name of queues) this.#queues.get(name)?.waiting.delete(entry);
-    if (heir?.onTurn) this.#wake(heir, inheritance);
+    if (successor?.onTurn) this.#wake(successor, succession);
     this.#activate(entry, []);
     this.#unblock(entry);
-    for (const name of queues) {
-      const queue = this.#queues.get(name);
-      if (queue?.active.length === 0 && queue.waiting.size === 0) this.#queues.delete(name);
-    }
+    for (const name of queues) if (this.#queues.get(name)?.isEmpty) this.#queues.delete(name);
   }
 
-  /** Returns what a call has inherited, once. */
-  takeInheritance(entry: QueueEntry): Inheritance | undefined {
-    const { inheritance } = entry;
-    entry.inheritance = undefined;
-    return inheritance;
+  /** Returns what a call has got from the task before it, once. */
+  takeSuccession(entry: QueueEntry): Succession | undefined {
+    const { succession } = entry;
+    entry.succession = undefined;
+    return succession;
   }
 
-  /** The next call, if it waits for nothing but the lock of `holder`. */
-  findHeir(holder: QueueEntry): QueueEntry | undefined {
+  /** The next call, if it wants the same resources as `holder` and waits for nothing else. Readers have no next one. */
+  findNextTask(holder: QueueEntry): QueueEntry | undefined {
     const { queues, capacity } = holder.primitive;
-    for (const next of this.#queues.get(queues[0] as string)?.waiting ?? []) {
-      if (isWithin(next, holder) && isWithin(holder, next))
-        return capacity < Infinity && next.onTurn && !this.#predecessor(next, false, holder)
-          ? next
-          : undefined;
-      if (next.onTurn && !this.#predecessor(next, false, holder)) break;
+    const waiting = this.#queues.get(queues[0] as string)?.waiting ?? [];
+    for (const next of waiting) {
+      const wantsTheSame = next.isWithin(holder) && holder.isWithin(next);
+      if (wantsTheSame && capacity === Infinity) break;
+      const canBegin = next.onTurn !== undefined && !this.#findPredecessor(next, false, holder);
+      if (wantsTheSame && canBegin) return next;
+      // A call for other resources is passed only if it cannot begin yet.
+      if (wantsTheSame || canBegin) break;
     }
     return undefined;
   }
@@ -167,62 +150,69 @@ export class LocalQueue {
   findHolder(names: readonly string[]): QueueEntry | undefined {
     for (const name of names) {
       const queue = this.#queues.get(name);
-      if (!queue || queue.active.length - queue.competing < queue.capacity) continue;
+      if (!queue?.isHeldCompletely) continue;
       const holder = queue.active.find(({ lease }) => lease);
       if (holder?.lease?.possibleMs()) return holder;
     }
     return undefined;
   }
 
-  /** The call that comes before `entry`: it has one of the same resources, or waits for nothing but these. */
-  #predecessor(entry: QueueEntry, isLast = false, leaving?: QueueEntry): QueueEntry | undefined {
+  /** A lease that is asked for its time, and has expired, leaves the queue. `entry` may get the room that this makes. */
+  #removeExpiredHolders(entry: QueueEntry): void {
+    entry.onTurn = () => {};
+    this.findHolder(entry.primitive.queues);
+    entry.onTurn = undefined;
+  }
+
+  /**
+   * The call that comes before `entry`: it has one of the same resources, or waits for nothing but these, or has
+   * reserved one.
+   *
+   * @param leaving - A holder whose room counts as free.
+   */
+  #findPredecessor(
+    entry: QueueEntry,
+    isLast = false,
+    leaving?: QueueEntry,
+  ): QueueEntry | undefined {
     const { queues, capacity } = entry.primitive;
     if (entry.activeIn === queues) return undefined;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
-      if (
-        !isFull(queue) ||
-        entry.activeIn.includes(name) ||
-        (leaving?.activeIn.includes(name) && queue.active.length <= capacity)
-      )
-        continue;
-      return queue.active.findLast(({ lease }) => !lease === queue.competing > 0);
+      const getsRoom = leaving?.activeIn.includes(name) && queue.active.length <= capacity;
+      if (queue.isFull && !entry.activeIn.includes(name) && !getsRoom) return queue.findBlocker();
     }
-    for (const name of capacity === 1 ? queues : []) {
-      for (const earlier of this.#queue(name, entry).waiting) {
-        if (earlier === entry) break;
-        if ((!earlier.reserves || isLast) && !isWithin(earlier, entry)) continue;
-        earlier.hasBlocked = true;
-        return earlier;
-      }
+    // Calls for a permit or a read lock need only room.
+    if (capacity > 1) return undefined;
+    const comesFirst = (earlier: QueueEntry): boolean =>
+      (earlier.reserves && !isLast) || earlier.isWithin(entry);
+    for (const name of queues) {
+      const earlier = this.#queue(name, entry).findEarlier(entry, comesFirst);
+      if (!earlier) continue;
+      earlier.hasBlocked = true;
+      return earlier;
     }
     return undefined;
   }
 
-  /**
-   * Whether a call whose time is over asks the nodes although it is not its turn. A call for a permit or a read lock
-   * does, unless this process holds all permits or is about to get them. More attempts at once would only split the
-   * vote. A call for a lock does if the calls before it hold nothing and need other resources, too, because then the lock
-   * may stay free.
-   */
+  /** Whether a call whose time is over asks the nodes although it is not its turn. */
   #mayPass(entry: QueueEntry): boolean {
     const { queues, capacity } = entry.primitive;
     if (!isPlainLock(entry)) {
+      // It does not if this process holds all permits or is about to get them. More attempts would only split the vote.
       const { active } = this.#queue(queues[0] as string, entry);
-      return (
-        active.length < capacity || active.some(({ lease, lastFailure }) => !lease && lastFailure)
+      const isAnyRefused = active.some(({ lease, createRefusal }) => !lease && createRefusal);
+      return active.length < capacity || isAnyRefused;
+    }
+    // It does if the calls before it hold nothing and need other resources, too, because then the lock may stay free.
+    const wantsNoMore = (other: QueueEntry): boolean => other.isWithin(entry);
+    return queues.every((name) => {
+      const queue = this.#queue(name, entry);
+      const isTaken = queue.active.some(
+        (other) => other !== entry && (other.lease || wantsNoMore(other)),
       );
-    }
-    for (const name of queues) {
-      const { active, waiting } = this.#queue(name, entry);
-      if (active.some((other) => other !== entry && (other.lease || isWithin(other, entry))))
-        return false;
-      for (const earlier of waiting) {
-        if (earlier === entry) break;
-        if (isWithin(earlier, entry)) return false;
-      }
-    }
-    return true;
+      return !isTaken && !queue.findEarlier(entry, wantsNoMore);
+    });
   }
 
   /** Makes a call compete or hold in these queues and no others. */
@@ -233,17 +223,18 @@ export class LocalQueue {
     for (const name of before) {
       const queue = this.#queue(name, entry);
       queue.active.splice(queue.active.indexOf(entry), 1);
-      if (!entry.lease) queue.competing--;
+      if (!entry.lease) queue.competitors--;
     }
     for (const name of names) {
       const queue = this.#queue(name, entry);
       queue.active.push(entry);
-      queue.competing++;
+      queue.competitors++;
       entry.reserves = false;
     }
     for (const name of before) this.#admit(name);
   }
 
+  /** Admits the calls that have waited because of `entry`. */
   #unblock(entry: QueueEntry): void {
     if (!entry.hasBlocked) return;
     entry.hasBlocked = false;
@@ -251,33 +242,28 @@ export class LocalQueue {
   }
 
   /** Lets as many calls compete as there is room for. */
-  #admit(name: string, inheritance?: Inheritance): void {
+  #admit(name: string, succession?: Succession): void {
     const queue = this.#queues.get(name);
     if (!queue) return;
     for (const next of queue.waiting) {
-      if (isFull(queue) || queue.competing >= queue.waiting.size) return;
-      if (next.onTurn && !this.#predecessor(next)) this.#wake(next, inheritance);
+      if (queue.isFull || queue.competitors >= queue.waiting.size) return;
+      if (next.onTurn && !this.#findPredecessor(next)) this.#wake(next, succession);
     }
   }
 
-  #wake(entry: QueueEntry, inheritance?: Inheritance): void {
+  #wake(entry: QueueEntry, succession?: Succession): void {
     const { onTurn } = entry;
     entry.onTurn = undefined;
-    entry.inheritance = inheritance;
+    entry.succession = succession;
     this.#activate(entry, entry.primitive.queues);
     onTurn?.();
   }
 
-  #queue(name: string, { primitive }: QueueEntry): Queue {
+  /** The queue with this name. It is created for `entry` if there is none. */
+  #queue(name: string, { primitive }: QueueEntry): ResourceQueue {
     let queue = this.#queues.get(name);
     if (!queue) {
-      queue = {
-        capacity: primitive.capacity,
-        active: [],
-        waiting: new Set(),
-        competing: 0,
-        width: Infinity,
-      };
+      queue = new ResourceQueue(primitive.capacity);
       this.#queues.set(name, queue);
     }
     return queue;

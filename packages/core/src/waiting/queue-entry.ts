@@ -1,35 +1,8 @@
-import type { RedlockError } from "../base/errors.ts";
+import { type RedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
-import type { Claim } from "../quorum/claim.ts";
 import type { Primitive } from "../quorum/primitive.ts";
-import type { Instant } from "../runtime/clock.ts";
-import type { Place } from "./place.ts";
-import type { Streak } from "./streak.ts";
-
-/** What an attempt, or a restored handle, has won. */
-export interface Grant {
-  readonly token: string;
-  readonly owner: string | undefined;
-  readonly claim: Claim;
-  readonly place: Place | undefined;
-  readonly deadline: Instant;
-  /** When the lock was acquired, perhaps by another process. */
-  readonly heldSince: Instant;
-  readonly streak: Streak;
-}
-
-/** What the queue knows of a lease. */
-export interface QueuedLease {
-  readonly grant: Grant;
-  /** How long it may still last. A lease that finds out here that it has expired leaves the queue. */
-  possibleMs(): number;
-}
-
-/** What a task gets from the one before it: the right to pass the line on the nodes, and perhaps its keys. */
-export interface Inheritance {
-  readonly grant: Grant;
-  readonly hasKeys: boolean;
-}
+import type { QueuedLease } from "./held-lock.ts";
+import type { Succession } from "./streak.ts";
 
 /** The calls of a queue that have come between two visits to the line on the nodes. */
 export interface Arrival {
@@ -37,7 +10,10 @@ export interface Arrival {
   ticket?: number;
 }
 
-/** A call of this process that waits for a lock, competes with other processes for it, or holds it. */
+/** Creates the error of a failed attempt, for any resources. */
+export type CreateRefusal = (resources: readonly string[]) => RedlockError;
+
+/** What the local queue knows of a call that waits for a lock, competes with other processes for it, or holds it. */
 export class QueueEntry {
   readonly primitive: Primitive;
   readonly settings: Settings;
@@ -47,7 +23,7 @@ export class QueueEntry {
   /** The queues in which it competes or holds. */
   activeIn: readonly string[] = [];
   lease: QueuedLease | undefined;
-  inheritance: Inheritance | undefined;
+  succession: Succession | undefined;
   /** Undefined unless it has come behind another call for its one resource. */
   arrival: Arrival | undefined;
   /** Called when its turn comes. Undefined unless it waits for that. */
@@ -56,11 +32,33 @@ export class QueueEntry {
   reserves = false;
   /** Whether a later call waits because of it. */
   hasBlocked = false;
-  /** Creates the error of its last failed attempt, for any resources. */
-  lastFailure: ((resources: readonly string[]) => RedlockError) | undefined;
+  /** For its last failed attempt. Undefined until one has failed. */
+  createRefusal: CreateRefusal | undefined;
 
   constructor(primitive: Primitive, settings: Settings) {
     this.primitive = primitive;
     this.settings = settings;
+  }
+
+  /** Whether this call wants no resource that `other` does not want. */
+  isWithin(other: QueueEntry): boolean {
+    return this.primitive.queues.every((name) => other.primitive.queues.includes(name));
+  }
+
+  /** The error of this call after it has waited for another one in vain: who has the lock, as far as this process knows. */
+  createLocalRefusal(predecessor: QueueEntry): RedlockError {
+    const { resources } = this.primitive;
+    // A holder in this process knows best, and then this call's own last attempt.
+    const prefersOwnAttempt = !predecessor.lease && this.createRefusal !== undefined;
+    const { lease, createRefusal } = prefersOwnAttempt ? this : predecessor;
+    const remainingMs = lease?.possibleMs();
+    const isLocal = Boolean(remainingMs);
+    if (!isLocal && createRefusal) return createRefusal(resources);
+    const owner = lease?.lock.owner;
+    return new ResourceHeldError(resources, lease?.lock.claim.votes, {
+      remainingMs,
+      owner,
+      isLocal,
+    });
   }
 }

@@ -32,7 +32,7 @@ export function createSemaphore(
     (lua: string, sendsText = true): BuildCall =>
     () => ({ lua, keys, args, sendsText });
 
-  async function isWithinLimit({ nodeGroup, settings, grant }: LeaseState): Promise<boolean> {
+  async function isWithinLimit({ nodeGroup, settings, lock }: LeaseState): Promise<boolean> {
     const total = nodeGroup.nodes.length;
     if (total === 1) return true;
     const lists: string[][] = [];
@@ -41,7 +41,7 @@ export function createSemaphore(
       return { node, outcome: "granted" };
     };
     const round = runOnAllNodes(nodeGroup, settings, (node) => ({
-      ...build(LIST, false)(node, grant.claim, settings.ttlMs),
+      ...build(LIST, false)(node, lock.claim, settings.ttlMs),
       parse,
     }));
     return round.until((tally) => {

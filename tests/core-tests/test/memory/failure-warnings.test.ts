@@ -164,6 +164,7 @@ it("a stall and an outage during a wait are not blamed on the line", async () =>
 it("a Worker warns of a hung server at its timeout, because its request may end then", async () => {
   vi.stubGlobal("WebSocketPair", class {});
   onTestFinished(() => void vi.unstubAllGlobals());
+  redlock = new Redlock(nodes);
   nodes[1]?.hang();
   await redlock.using("a", () => {});
   await vi.advanceTimersByTimeAsync(510);

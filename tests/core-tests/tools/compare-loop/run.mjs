@@ -29,7 +29,8 @@ async function trace(name, checkout) {
       "@redlatch/testing": `${root}packages/testing/src/index.ts`,
     },
   });
-  if (name === "new" || !existsSync(log)) execFileSync("node", [outfile, seeds, log]);
+  if (name === "new" || !existsSync(log))
+    execFileSync("node", [outfile, seeds, log], { stdio: "inherit" });
   return readFileSync(log, "utf8").trim().split("\n");
 }
 

@@ -52,8 +52,6 @@ async function contend({ seed }) {
 const [seeds, file] = process.argv.slice(2);
 Error.stackTraceLimit = 0;
 console.warn = (text) => log.push(text);
-// The first simulation records the scripts, in real time.
-await WORLDS.locks({ seed: 0 });
 const lines = [];
 for (const [name, simulate] of Object.entries({ ...WORLDS, contend, worker: contend })) {
   if (name === "worker") globalThis.WebSocketPair = class {};

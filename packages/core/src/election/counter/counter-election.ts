@@ -1,9 +1,9 @@
-import type { CancellableWait } from "../../acquire/cancellable-wait.ts";
 import { QuorumUnreachableError } from "../../base/errors.ts";
 import { checkNodes, type RedisNode } from "../../base/redis-node.ts";
 import { normalizeResources } from "../../base/validate.ts";
 import { keyValue } from "../../base/vote.ts";
 import { Warnings } from "../../nodes/warnings.ts";
+import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
 import { BaseElection } from "../base-election.ts";
 import type { Leader } from "../election-types.ts";
 import { CounterNode } from "./counter-node.ts";

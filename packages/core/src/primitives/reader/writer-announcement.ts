@@ -1,4 +1,4 @@
-import type { HolderDelay } from "../../acquire/call.ts";
+import type { HolderDelay } from "../../acquire/wait-policy.ts";
 import { roundTimeoutMs, type Settings } from "../../base/settings.ts";
 import type { NodeGroup } from "../../nodes/node-group.ts";
 import { requestVote } from "../../nodes/run-script.ts";

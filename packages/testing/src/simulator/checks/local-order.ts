@@ -6,7 +6,7 @@ import { type Operation, type Operations, shareKey } from "../tracking/operation
 import type { OwnershipTracker } from "../tracking/ownership-tracker.ts";
 import type { Traits } from "../traits.ts";
 import type { World } from "../world.ts";
-import { LocalHandOff } from "./local-hand-off.ts";
+import { LocalSuccession } from "./local-succession.ts";
 import type { Rounds } from "./rounds.ts";
 
 /**
@@ -15,7 +15,7 @@ import type { Rounds } from "./rounds.ts";
  */
 export class LocalOrder {
   readonly #world: World;
-  readonly #handOff: LocalHandOff;
+  readonly #succession: LocalSuccession;
   readonly #operations: Operations;
   readonly #settings: ClientSettings;
   readonly #won: Operation[] = [];
@@ -29,7 +29,7 @@ export class LocalOrder {
     traits: Traits,
   ) {
     this.#world = world;
-    this.#handOff = new LocalHandOff(world, ownership, operations, rounds, traits);
+    this.#succession = new LocalSuccession(world, ownership, operations, rounds, traits);
     this.#operations = operations;
     this.#settings = traits.settings;
   }
@@ -60,7 +60,7 @@ export class LocalOrder {
   /** A call has ended without a lease. */
   gaveUp(operation: Operation): void {
     if (operation.kind !== "acquire" || operation.attempts > 0 || operation.isBlocked) return;
-    this.#handOff.expectPrompt(operation);
+    this.#succession.expectPrompt(operation);
   }
 
   /** Returns whether a call may have waited for others of its process at the end. */
@@ -100,9 +100,9 @@ export class LocalOrder {
       }
       mine.lastAttempt = isCertain ? attempt : undefined;
       mine.isCounted &&= isCertain;
-      if (mine.attempts++ === 0) this.#handOff.expectPrompt(mine);
+      if (mine.attempts++ === 0) this.#succession.expectPrompt(mine);
     }
-    this.#handOff.mark(queue);
+    this.#succession.mark(queue);
     this.#operations.sweep(process);
   }
 

@@ -32,7 +32,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     violates: ["backing", "exclusion"],
     where: "attempt",
     anchor: "const token = $settings.random.token();",
-    replacement: "const token = call.previous?.token ?? $settings.random.token();",
+    replacement: "const token = plan.previous?.token ?? $settings.random.token();",
   },
   {
     // The next attempt's command to a node waits for that node's undo.
@@ -110,9 +110,9 @@ export const CLEARING_UP: readonly Mutation[] = [
     // If a lease is released before minHoldMs, its keys stay for the rest of that time.
     name: "minHoldMs",
     violates: ["terms"],
-    where: "passOn",
-    anchor: "const $keepMs = $leftMs && Math.max(",
-    replacement: "const $keepMs = 0 && Math.max(",
+    where: "remainingMinHoldMs",
+    anchor: "minHoldMs - $surelyElapsedMs($heldSince, $now)",
+    replacement: "0",
   },
   {
     // A lost or expired lease is released on all nodes, also on those where its keys were repaired.
@@ -127,8 +127,8 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "an end of repeated releases",
     violates: ["leftover"],
     where: "KeyRelease.#repeat",
-    anchor: "($leftMs <= 0 && ",
-    replacement: "($leftMs === -Infinity && ",
+    anchor: "= $leftMs <= 0 && ",
+    replacement: "= $leftMs === -Infinity && ",
   },
   {
     // close() ends releases that are waiting to be repeated.

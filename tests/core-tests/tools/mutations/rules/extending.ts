@@ -82,8 +82,8 @@ end`,
     name: "maxHoldMs",
     violates: ["terms"],
     where: "LeaseState.constructor",
-    anchor: "this.settings = $entry.settings;",
-    replacement: "this.settings = { ...$entry.settings, maxHoldMs: Infinity };",
+    anchor: "this.settings = $turn.settings;",
+    replacement: "this.settings = { ...$turn.settings, maxHoldMs: Infinity };",
   },
   {
     // A restored lease lasts for the remaining time that the nodes report, not for its TTL.

@@ -15,7 +15,7 @@ export const WAITING: readonly Mutation[] = [
     // If a quorum names one holder, the wait ends when its keys expire.
     name: "waking when the holder's keys expire",
     violates: ["waiting"],
-    where: "Waiter.#delayMs",
+    where: "RetryTimer.chooseDelayMs",
     anchor: "(holder.remainingMs ?? Infinity) + 1",
     replacement: "Infinity",
   },
@@ -48,7 +48,7 @@ export const WAITING: readonly Mutation[] = [
     // Waiting ends after waitMs.
     name: "waitMs",
     violates: ["bound"],
-    where: "Waiter.pause",
+    where: "RetryTimer.sleep",
     anchor: ", wait.$leftMs())",
     replacement: ")",
   },
@@ -65,7 +65,7 @@ export const WAITING: readonly Mutation[] = [
     name: "the in-process queue",
     violates: ["queue"],
     where: "acquire",
-    anchor: "await $waitInQueue(call);",
+    anchor: "await $turn.$waitToBegin($wait);",
     replacement: "{}",
   },
   {
@@ -85,7 +85,7 @@ export const WAITING: readonly Mutation[] = [
     replacement: "$queue.$waiting = new Set([$entry, ...$queue.$waiting]);",
   },
   {
-    // Keys are not passed on if they live for longer than the next lease's TTL.
+    // Keys are not reused if they live for longer than the next lease's TTL.
     name: "keys that expire with their holder's TTL",
     conditions: LONG_STREAKS,
     violates: ["terms"],
@@ -97,9 +97,9 @@ export const WAITING: readonly Mutation[] = [
     // A task that waits for several resources does not block tasks that want only some of them.
     name: "passing a task that waits for more",
     violates: ["queue"],
-    where: "LocalQueue.#predecessor",
-    anchor: "!$isWithin($earlier, $entry)",
-    replacement: "false",
+    where: "LocalQueue.#findPredecessor",
+    anchor: "$earlier.$isWithin($entry)",
+    replacement: "true",
   },
   {
     // After the wait, no listener is left on the caller's signal.

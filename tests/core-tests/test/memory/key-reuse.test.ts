@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { mute } from "./recording-node.ts";
 import { createSetup, heard } from "./test-setup.ts";
 
-it("the next call in a process takes over the keys of the previous one, without a command", async () => {
+it("the next call in a process reuses the keys of the previous one, without a command", async () => {
   const setup = createSetup();
   const redlock = setup.redlock();
   const acquired = heard(redlock, "acquired");
@@ -186,7 +186,7 @@ it("a call that already competes goes on, past a lease that tryAcquire got", asy
   await setup.release(waiter.value);
 });
 
-it("acquire gets a lease that lasts, even if the process was busy while the previous lease was passed on", async () => {
+it("acquire gets a lease that lasts, even if the process was busy after the previous lease left it its keys", async () => {
   const setup = createSetup(3);
   const redlock = setup.redlock({ ttlMs: 500 });
   const first = await setup.run(redlock.acquire("a"));
@@ -198,4 +198,21 @@ it("acquire gets a lease that lasts, even if the process was busy while the prev
   expect(second.isHeld()).toBe(true);
   expect(second.remainingMs()).toBeGreaterThan(400);
   await setup.release(second);
+});
+
+it("acquire asks the nodes if the keys that it was to reuse have expired", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ ttlMs: 500 });
+  const first = await setup.run(redlock.acquire("a"));
+  const order: string[] = [];
+  const work = (name: string) => redlock.using("a", () => void order.push(name));
+  const waiting = [work("second"), work("third")];
+  await setup.clock.settle();
+  const attempts = heard(redlock, "attempt");
+  first.release();
+  setup.clock.freeze(600);
+  await setup.run(Promise.all(waiting));
+  expect(order).toEqual(["second", "third"]);
+  // They do not compete with each other.
+  expect(attempts.map(({ verdict }) => verdict)).not.toContain("lost");
 });

@@ -10,8 +10,8 @@ const SLACK_MS = 3;
 /** How long a call may leave free resources to an earlier one that wants more, in retry delays. */
 const HELD_UP = 10;
 
-/** Checks that a lock is handed over at once from call to call inside a process. */
-export class LocalHandOff {
+/** Checks that the next call of a process gets a lock at once when the one before it has ended. */
+export class LocalSuccession {
   readonly #world: World;
   readonly #ownership: OwnershipTracker;
   readonly #operations: Operations;

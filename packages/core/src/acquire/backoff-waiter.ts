@@ -1,0 +1,24 @@
+import { type FailedAttempt, isBlockedByQuarantine } from "./failed-attempt.ts";
+import { RetryTimer } from "./retry-timer.ts";
+import { Waiter } from "./waiter.ts";
+
+/** A waiter outside the line. It waits longer after each failure, and retries early if it hears of a release. */
+export class BackoffWaiter extends Waiter {
+  readonly #timer = new RetryTimer(this.call);
+
+  override end(): void {
+    this.#timer.listen([]);
+    super.end();
+  }
+
+  override async pause(failure: FailedAttempt): Promise<void> {
+    const { primitive, settings, turn } = this.call;
+    const delayMs = this.#timer.chooseDelayMs(failure);
+    // If nobody can get the lock, a release would not help, and other tasks need not try.
+    const isBlocked = isBlockedByQuarantine(failure);
+    this.#timer.listen(settings.wakeUp && !isBlocked ? primitive.channels : []);
+    if (!isBlocked) turn.pause();
+    await this.#timer.sleep(delayMs);
+    this.#timer.clearMessage();
+  }
+}

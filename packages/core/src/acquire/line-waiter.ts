@@ -1,0 +1,135 @@
+import type { LineStatus } from "../base/vote.ts";
+import type { WrapCall } from "../quorum/primitive.ts";
+import {
+  FREE_MS,
+  LATER_SUBSCRIBER_VISIT_MS,
+  LONGEST_VISIT_MS,
+  SHORT_PAUSE_MS,
+  SUBSCRIBER_VISIT_MS,
+  USUAL_RETRY_DELAY_MS,
+} from "../waiting/constants.ts";
+import { isNextInLine, nextTicket, readLineStatuses } from "../waiting/lines.ts";
+import type { Place } from "../waiting/place.ts";
+import type { Call } from "./call.ts";
+import { type FailedAttempt, isBlockedByQuarantine } from "./failed-attempt.ts";
+import { attemptDurationMs, RetryTimer } from "./retry-timer.ts";
+import { Waiter } from "./waiter.ts";
+
+/**
+ * A waiter in the line on the nodes. It draws a ticket after its first refusal, and comes back when the nodes have told
+ * it to, or when a release calls it. While the nodes say nothing about a line, it backs off.
+ */
+export class LineWaiter extends Waiter {
+  readonly #place: Place;
+  readonly #timer = new RetryTimer(this.call);
+  /** When it first found the present holder, by how long the call has waited. */
+  #rivalSinceMs = 0;
+  #hasRetriedImmediately = false;
+  /** Whether the holder has come through the line before this waiter, so that its release will call the next one. */
+  #expectsCall = false;
+
+  constructor(call: Call, place: Place) {
+    super(call, place);
+    this.#place = place;
+  }
+
+  /** Earlier waiters come first. The last attempt ignores them, so that no call fails while the lock is free. */
+  override wrapAcquire(): WrapCall | undefined {
+    const hasLine = this.primitive.lines.length > 0;
+    const hasTimeForAnother = this.call.wait.leftMs() > 2 * (this.previous?.durationMs ?? 0);
+    return hasLine && hasTimeForAnother ? this.#place.take.bind(this.#place) : super.wrapAcquire();
+  }
+
+  override end(): void {
+    this.#timer.listen([]);
+    super.end();
+  }
+
+  override async pause(failure: FailedAttempt): Promise<void> {
+    const statuses = failure.isAnswered ? readLineStatuses(failure.votes) : [];
+    const retriesImmediately = statuses.length > 0 && this.#updatePlace(failure, statuses);
+    const delayMs = retriesImmediately ? 0 : this.#chooseDelayMs(failure, statuses);
+    const isNext = isNextInLine(statuses);
+    if (!isNext) this.#expectsCall = true;
+
+    // If nobody can get the lock, a release would not help, and other tasks need not try.
+    const isBlocked = isBlockedByQuarantine(failure);
+    this.#timer.listen(isBlocked ? [] : this.#chooseChannels(isNext, delayMs));
+    if (!isBlocked) this.call.turn.pause();
+
+    if (retriesImmediately) this.#hasRetriedImmediately = true;
+    else await this.#timer.sleep(delayMs, countAhead(statuses));
+    // If the next attempt fails in spite of a call, a client that ignores the line has the lock.
+    if (this.#timer.hasMessage) this.#expectsCall = false;
+    this.#timer.clearMessage();
+  }
+
+  /** Draws a ticket, or moves to the line of another resource. Returns whether to retry immediately to register that. */
+  #updatePlace(failure: FailedAttempt, statuses: readonly LineStatus[]): boolean {
+    const place = this.#place;
+    const hasChanged = place.update(statuses, failure.token, attemptDurationMs(this.call, failure));
+    if (place.hasTicket) this.call.turn.shareTicket(nextTicket(statuses));
+    // A call that keeps changing lines must not spin.
+    return hasChanged && (place.hasTicket || !this.#hasRetriedImmediately);
+  }
+
+  #chooseDelayMs(failure: FailedAttempt, statuses: readonly LineStatus[]): number {
+    const { engine, primitive } = this.call;
+    const isInLine = statuses.length > 0;
+    if (!isInLine && failure.holder) engine.lines.warnIfRefused(primitive.lines);
+    const visitMs = isInLine ? this.#chooseVisitMs(failure, statuses) : undefined;
+    return this.#timer.chooseDelayMs(failure, { visitMs, hasTicket: this.#place.hasTicket });
+  }
+
+  /** When to visit the line again: when the first node expects the waiter, within the limits that only it knows. */
+  #chooseVisitMs({ rival, rivalStays }: FailedAttempt, statuses: readonly LineStatus[]): number {
+    const { settings, wait } = this.call;
+    if (!rivalStays || !rival.id) this.#rivalSinceMs = wait.waitedMs();
+    let visitMs = Math.min(...statuses.map((status) => status.delayMs));
+    if (countAhead(statuses) === 0) {
+      // The nodes slow a waiter down during a long hold. But they do not notice when the lock passes between clients that
+      // ignore the line, so the first waiter pauses no longer than it has seen the same holder.
+      const sameHolderMs = wait.waitedMs() - this.#rivalSinceMs;
+      visitMs = Math.min(visitMs, Math.max(FREE_MS, sameHolderMs));
+    }
+    const { retryDelayMs } = settings;
+    if (!this.#timer.isSubscribed) return scaleVisitMs(Math.max(1, visitMs), retryDelayMs);
+    if (isNextInLine(statuses))
+      return scaleVisitMs(Math.max(SUBSCRIBER_VISIT_MS, visitMs), retryDelayMs);
+    // A waiter that polls rarely may be dropped from the line, and then gets no message.
+    const shortDelayMs = Math.min(retryDelayMs, USUAL_RETRY_DELAY_MS);
+    return scaleVisitMs(Math.max(LATER_SUBSCRIBER_VISIT_MS, visitMs), shortDelayMs);
+  }
+
+  /**
+   * The line calls a waiter on a channel of its own. Holders that have not waited in it publish only on the lock's
+   * channel, so the next waiter listens to that one, too. If it expects a call and visits soon anyway, a new subscription
+   * is not worth its three commands.
+   */
+  #chooseChannels(isNext: boolean, delayMs: number): readonly string[] {
+    const { engine, primitive, settings } = this.call;
+    const place = this.#place;
+    if (!settings.wakeUp) return [];
+    if (!place.hasTicket) return primitive.channels;
+    if (!isNext) return place.channels;
+    const lockChannel = primitive.channels[place.resource ?? 0] as string;
+    const reliesOnCall = this.#timer.isSubscribed && this.#expectsCall && delayMs <= SHORT_PAUSE_MS;
+    if (reliesOnCall && !engine.subscriptions.isConfirmed(lockChannel)) return place.channels;
+    return [...place.channels, lockChannel];
+  }
+}
+
+/** How many waiters are ahead, on the node where they are the most. */
+const countAhead = (statuses: readonly LineStatus[]): number =>
+  Math.max(0, ...statuses.map((status) => status.ahead));
+
+/**
+ * The nodes plan visits for the usual `retryDelayMs`. A longer one stretches them, up to the longest visit or to itself.
+ * A shorter one shortens them, but not below itself.
+ */
+function scaleVisitMs(visitMs: number, retryDelayMs: number): number {
+  const scaledMs = (visitMs * retryDelayMs) / USUAL_RETRY_DELAY_MS;
+  const longestMs = Math.max(LONGEST_VISIT_MS, retryDelayMs);
+  const shortestMs = Math.min(visitMs, retryDelayMs);
+  return Math.max(shortestMs, Math.min(scaledMs, longestMs));
+}

@@ -1,0 +1,50 @@
+import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
+import type { RedlockEvents } from "../base/events.ts";
+import type { Settings } from "../base/settings.ts";
+import { quorumSize } from "../base/tally.ts";
+import { isCrossSlot, isForbidden, unsupportedError } from "../nodes/run-script.ts";
+import type { Call } from "./call.ts";
+import { type FailedAttempt, findBlockingVote } from "./failed-attempt.ts";
+
+/** The cause of the error of a call that only its own Redlock's keys have kept from the lock. */
+export const UNRELEASED_KEY: Error = new Error(
+  "the key of an earlier lease or attempt could not be released yet",
+);
+
+/** The error of a call that ends with this attempt. */
+export function createRefusal(failure: FailedAttempt, resources: readonly string[]): RedlockError {
+  const { votes, isAnswered, expired, rival, rivalStays, holder } = failure;
+  const { nodes } = failure.undo;
+  if (!isAnswered)
+    return new QuorumUnreachableError(resources, votes, nodes, expired && { cause: expired });
+  // A ResourceHeldError would make `tryUsing` skip its work in silence.
+  if (failure.isOwnKey)
+    return new QuorumUnreachableError(resources, votes, nodes, { cause: UNRELEASED_KEY });
+  const silentNodes = nodes - votes.filter((vote) => vote.outcome !== "failed").length;
+  const rivalMayHold = rivalStays && rival.nodes + silentNodes >= quorumSize(nodes);
+  return new ResourceHeldError(resources, votes, rivalMayHold ? rival : holder);
+}
+
+/** Throws if the nodes can never grant what was asked for, so that waiting would not help. */
+export function throwIfUnsupported({ primitive, settings }: Call, failure: FailedAttempt): void {
+  // Every node supports a plain lock, so an ACL that forbids one is an outage like any other.
+  const feature = primitive.label ?? (settings.fencing ? "fencing" : undefined);
+  const vote = findBlockingVote(
+    failure,
+    ({ cause }) => isCrossSlot(cause) || (feature !== undefined && isForbidden(cause)),
+  );
+  if (!vote) return;
+  if (!feature || primitive.resources.length > 1) throw createRefusal(failure, primitive.resources);
+  throw unsupportedError(feature, vote);
+}
+
+/** What the event `refused` says about the error of a call. */
+export function describeRefusal(
+  error: unknown,
+  { signal }: Settings,
+): Pick<RedlockEvents["refused"], "code" | "owner"> {
+  // The reason of an abort can be anything, also an error of another lease.
+  if (error === signal?.reason) return { code: "ABORTED", owner: undefined };
+  const { code, owner } = error as Partial<ResourceHeldError>;
+  return { code: code ?? "QUORUM_UNREACHABLE", owner };
+}

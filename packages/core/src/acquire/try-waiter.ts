@@ -1,0 +1,53 @@
+import { decideVerdict } from "../base/tally.ts";
+import type { Broadcast } from "../quorum/broadcast.ts";
+import { splitVoteDelayMs } from "../waiting/backoff.ts";
+import { type FailedAttempt, hasAnyGrant, isSplitVote } from "./failed-attempt.ts";
+import { createRefusal } from "./refusal.ts";
+import { Waiter } from "./waiter.ts";
+
+/**
+ * The waiter of `tryAcquire`, which never waits for a holder. It attempts again only if nobody may have the lock:
+ *
+ * - Competitors have split the vote. If all gave up, a job that several machines start at once would run on none.
+ * - A stale key blocks some nodes, and the nodes that would complete the majority are slow.
+ *
+ * The call has the timeout of one round for all that.
+ */
+export class TryWaiter extends Waiter {
+  /** The round before the last one, if both were given up while their silent nodes could still have granted. */
+  #earlierRound: Broadcast | undefined;
+
+  override noteFailure(failure: FailedAttempt): boolean {
+    this.#earlierRound = failure.abandoned ? this.previous?.abandoned : undefined;
+    return super.noteFailure(failure);
+  }
+
+  override async pause(failure: FailedAttempt): Promise<void> {
+    const { primitive, wait } = this.call;
+    // The same token has refused us twice, so its owner is not retrying. Only the silent nodes can help.
+    if (failure.rivalStays && this.#earlierRound && (await this.#isWonLate(this.#earlierRound)))
+      return;
+
+    // The competitors that have a grant decide a split vote among themselves. More would only split it again.
+    const isCompeting = primitive.capacity > 1 || hasAnyGrant(failure);
+    if (!isSplitVote(failure) || !isCompeting) throw createRefusal(failure, primitive.resources);
+    await wait.sleep(this.#delayAfterSplitVoteMs(failure));
+  }
+
+  /** Waits for the silent nodes of a round. Returns whether they grant, and leave time for another attempt. */
+  async #isWonLate(round: Broadcast): Promise<boolean> {
+    const { wait } = this.call;
+    const verdict = await wait.untilDecided(round, decideVerdict);
+    return verdict === "won" && wait.leftMs() > 0;
+  }
+
+  #delayAfterSplitVoteMs({ votes, durationMs }: FailedAttempt): number {
+    const { settings, wait } = this.call;
+    const leftMs = wait.leftMs();
+    // The first node that answers has granted to one competitor only, so all agree on who goes first.
+    const firstAnswer = votes.find(({ outcome }) => outcome !== "failed");
+    if (firstAnswer?.outcome === "granted")
+      return Math.min(Math.max(1, durationMs / 2), leftMs / 4);
+    return splitVoteDelayMs(durationMs, settings.random.uniform(), leftMs);
+  }
+}

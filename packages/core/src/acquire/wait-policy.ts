@@ -1,0 +1,28 @@
+import type { RedlockEvents } from "../base/events.ts";
+import type { Holder } from "../base/tally.ts";
+
+/** How a call waits. */
+export interface WaitPolicy {
+  /** Whether it waits only for the outcome of a split vote, as `tryAcquire` does. */
+  readonly isTry?: boolean;
+  /** Whether it stays out of the line on the nodes. The candidates of an election need no order. */
+  readonly ignoresLine?: boolean;
+  readonly holderDelay?: HolderDelay;
+  /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */
+  readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
+}
+
+/** How a call of `once` or `forget` waits. It may turn out to need no lock. */
+export interface LookupPolicy extends WaitPolicy {
+  /** Whether `once` has found a result by now, or `forget` has found that its value is gone. */
+  readonly needsNoLock: () => boolean;
+  /** Whether a call that has got the lock will return a stored result all the same. */
+  readonly isHit?: () => boolean;
+}
+
+/**
+ * Replaces the usual delay `delayMs` while somebody holds the lock.
+ *
+ * @param uniform - A random number in [0, 1).
+ */
+export type HolderDelay = (delayMs: number, holder: Holder, uniform: number) => number;

@@ -1,0 +1,37 @@
+/**
+ * Everything that the core does differently in Cloudflare Workers. Two limits of their runtime cause it:
+ *
+ * - Timers, promises and commands end with the incoming request that started them, so no call may depend on another.
+ * - A request has only six connections, which the commands for a hung or distant node would fill.
+ */
+export interface Platform {
+  /**
+   * Whether each call acts like a process of its own. It has its own local queue, timer, subscriptions and name in the
+   * line, shares no rounds of `once`, and does not wait for another call's comparison of the node lists.
+   */
+  readonly isolatesCalls: boolean;
+  /** Whether `close` waits only for two timeouts, because the commands of a request that has ended never end. */
+  readonly limitsWaitAtClose: boolean;
+  /** Whether a hung node causes a warning at its first timeout. A later timer may end with the request. */
+  readonly warnsAtFirstTimeout: boolean;
+  /**
+   * Whether a command is cancelled when its round no longer needs the answer, to free its connection
+   * (`CancellableCommand`). Elsewhere commands go on, so that a late grant is noticed.
+   */
+  readonly cancelsCommands: boolean;
+  /** Whether a release is no longer repeated once a majority is free, which saves connections. */
+  readonly leavesKeysOnMinority: boolean;
+}
+
+/** Chooses the settings for this runtime, when a Redlock is created. */
+export function detectPlatform(): Platform {
+  // Unlike `navigator`, this global exists with every compatibility date.
+  const isWorker = "WebSocketPair" in globalThis;
+  return {
+    isolatesCalls: isWorker,
+    limitsWaitAtClose: isWorker,
+    warnsAtFirstTimeout: isWorker,
+    cancelsCommands: isWorker,
+    leavesKeysOnMinority: isWorker,
+  };
+}

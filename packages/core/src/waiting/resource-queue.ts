@@ -1,0 +1,53 @@
+import type { Arrival, QueueEntry } from "./queue-entry.ts";
+
+/** The calls of this process for one resource. Only `LocalQueue` changes it. */
+export class ResourceQueue {
+  /** How many holders there can be. */
+  readonly capacity: number;
+  /** The calls that hold the resource or compete for it. */
+  readonly active: QueueEntry[] = [];
+  /** The calls that do not hold it yet, in the order in which they came. */
+  readonly waiting: Set<QueueEntry> = new Set();
+  /** How many of the active calls compete. */
+  competitors = 0;
+  /** How many may compete: only one after a refusal, and one more after each success. */
+  maxCompetitors: number = Infinity;
+  /** The calls that have come since the last visit to the line on the nodes. */
+  arrival: Arrival | undefined;
+
+  constructor(capacity: number) {
+    this.capacity = capacity;
+  }
+
+  get isEmpty(): boolean {
+    return this.active.length === 0 && this.waiting.size === 0;
+  }
+
+  /** Whether no further call may compete. */
+  get isFull(): boolean {
+    return this.active.length >= this.capacity || this.competitors >= this.maxCompetitors;
+  }
+
+  /** Whether calls of this process hold all that there is of the resource. */
+  get isHeldCompletely(): boolean {
+    return this.active.length - this.competitors >= this.capacity;
+  }
+
+  /** The call for which others wait while the queue is full: the last competitor, or else the last holder. */
+  findBlocker(): QueueEntry | undefined {
+    if (this.competitors > 0) return this.active.findLast(({ lease }) => lease === undefined);
+    return this.active.findLast(({ lease }) => lease !== undefined);
+  }
+
+  /** The first of the calls that wait before `entry` that matches. */
+  findEarlier(
+    entry: QueueEntry,
+    matches: (earlier: QueueEntry) => boolean,
+  ): QueueEntry | undefined {
+    for (const earlier of this.waiting) {
+      if (earlier === entry) break;
+      if (matches(earlier)) return earlier;
+    }
+    return undefined;
+  }
+}

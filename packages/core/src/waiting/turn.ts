@@ -1,0 +1,230 @@
+import type { Settings } from "../base/settings.ts";
+import { majorityAnswer } from "../base/tally.ts";
+import { remainingMs } from "../base/validity.ts";
+import type { NodeGroup } from "../nodes/node-group.ts";
+import type { Broadcast } from "../quorum/broadcast.ts";
+import type { Primitive } from "../quorum/primitive.ts";
+import { readClocks } from "../runtime/clock.ts";
+import type { CancellableWait } from "./cancellable-wait.ts";
+import type { HeldLock, QueuedLease } from "./held-lock.ts";
+import type { LocalQueue } from "./local-queue.ts";
+import type { Place } from "./place.ts";
+import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
+import {
+  beginStreak,
+  canReuseKeys,
+  continueStreak,
+  type EndedLease,
+  mayContinue,
+  NO_STREAK,
+  type Streak,
+  type Succession,
+} from "./streak.ts";
+
+/** A call for several resources lets others pass it this many times as long as it reserves its resources. */
+const YIELDING_RATIO = 10;
+
+/** What the turns of one Redlock share. */
+export interface TurnHost {
+  readonly nodeGroup: NodeGroup;
+  readonly queue: LocalQueue;
+}
+
+/**
+ * Everything that one call has to do with the other calls of its process. It waits in the local queue until its turn
+ * begins, competes with other processes, holds the lock, and then lets the next task go on.
+ */
+export class Turn {
+  readonly primitive: Primitive;
+  readonly settings: Settings;
+  protected readonly queue: LocalQueue;
+  protected readonly entry: QueueEntry;
+  readonly #nodeGroup: NodeGroup;
+  /** The place in the line on the nodes that the release has to leave. Reused keys bring their own. */
+  #place: Place | undefined;
+  /** Undefined until the call has the lock, or continues the streak of the previous task. */
+  #streak: Streak | undefined;
+
+  constructor(host: TurnHost, primitive: Primitive, settings: Settings, place?: Place) {
+    this.primitive = primitive;
+    this.settings = settings;
+    this.queue = host.queue;
+    this.entry = new QueueEntry(primitive, settings);
+    this.#nodeGroup = host.nodeGroup;
+    this.#place = place;
+  }
+
+  get hasLease(): boolean {
+    return this.entry.lease !== undefined;
+  }
+
+  /** Joins the local queue. */
+  request(): void {
+    this.queue.enter(this.entry);
+  }
+
+  /** Begins the turn, unless another call of this process comes first. Returns whether the call may attempt. */
+  tryBegin(wait: CancellableWait): boolean {
+    return this.queue.begin(this.entry, wait.leftMs() === 0) === undefined;
+  }
+
+  /**
+   * Waits until no other call of this process comes first. Throws the refusal if the time is over before that.
+   *
+   * While a call for several resources cannot have all of them, others pass it. From time to time it reserves its
+   * resources, because otherwise it might wait forever.
+   */
+  async waitToBegin(wait: CancellableWait): Promise<void> {
+    const { queue, entry } = this;
+    const { retryDelayMs } = this.settings;
+    const hasSeveralResources = this.primitive.resources.length > 1;
+    // After an attempt the event has been emitted already.
+    if (!entry.createRefusal) this.#reportWaiting(wait.leftMs());
+    // A listener of that event may have released the lock.
+    let predecessor = queue.begin(entry);
+    // If the predecessor has no lease yet, its attempt will soon be over.
+    let reserves = !predecessor?.lease;
+    let stepMs = hasSeveralResources ? retryDelayMs / YIELDING_RATIO : Infinity;
+    // Otherwise the predecessor would leave its keys to a call that nobody waits for.
+    wait.onStop = () => queue.park(entry, undefined);
+    while (predecessor) {
+      const sleepMs = Math.min(stepMs, wait.leftMs());
+      await wait.sleep(sleepMs, (wake) => queue.park(entry, wake, reserves));
+      const isLast = wait.leftMs() === 0;
+      predecessor = queue.begin(entry, isLast);
+      if (predecessor && isLast) throw entry.createLocalRefusal(predecessor);
+      reserves = !reserves;
+      if (hasSeveralResources) stepMs = reserves ? retryDelayMs : retryDelayMs * YIELDING_RATIO;
+    }
+  }
+
+  /**
+   * Takes what earlier tasks of this process have left to the call: a ticket for the line, the right to pass the line,
+   * or their keys. Returns the lock if the call can reuse those keys, and so needs no attempt.
+   */
+  takeOverFromPreviousTask(): { readonly lock: HeldLock; readonly leftMs: number } | undefined {
+    const succession = this.queue.takeSuccession(this.entry);
+    this.#streak = succession?.streak;
+    if (!succession) {
+      this.#place?.adopt(this.entry.arrival?.ticket);
+      return undefined;
+    }
+    const { lock, place, reusesKeys } = succession;
+    if (!reusesKeys) {
+      this.#place?.goFirst(lock.token);
+      return undefined;
+    }
+    const leftMs = remainingMs(lock.deadline, readClocks(this.#nodeGroup.clock));
+    if (leftMs <= 0) {
+      lock.claim.release();
+      return undefined;
+    }
+    this.#place = place;
+    return { lock, leftMs };
+  }
+
+  /** Notes a failed attempt. Returns whether the call keeps its turn, or has to wait for an earlier call. */
+  noteFailure(createRefusal: CreateRefusal): boolean {
+    return this.queue.fail(this.entry, createRefusal);
+  }
+
+  /** Gives a ticket for the line to the calls that wait behind this one without a ticket. */
+  shareTicket(ticket: number): void {
+    this.queue.giveTicket(this.entry, ticket);
+  }
+
+  /** Lets other calls have the resources until the next attempt, except the one in whose line the call stands. */
+  pause(): void {
+    this.queue.pause(this.entry, this.#place?.resource);
+  }
+
+  /** Ends the turn of a call that has got no lease. */
+  giveUp(): void {
+    // The previous task may have left its keys to this call just when the caller stopped waiting.
+    const succession = this.queue.takeSuccession(this.entry);
+    if (succession?.reusesKeys) succession.lock.claim.release({ publishes: this.settings.wakeUp });
+    this.queue.leave(this.entry);
+  }
+
+  /** Lets no other task continue after this one's lease. Call it before `hold`. */
+  preventStreak(): void {
+    this.#streak = NO_STREAK;
+  }
+
+  /** Notes that the call has a lease. */
+  hold(lease: QueuedLease): void {
+    const place = this.#place;
+    this.#streak ??= this.#beginStreak();
+    // The readers that have waited behind this one's ticket pass the line with it.
+    const leadsReaders = this.primitive.capacity === Infinity && place?.hasWaited;
+    const succession = leadsReaders
+      ? { streak: this.#streak, lock: lease.lock, place, reusesKeys: false }
+      : undefined;
+    this.queue.hold(this.entry, lease, succession);
+  }
+
+  /** Ends the turn of a lease that is lost, or that another process takes over. */
+  end(): void {
+    this.queue.leave(this.entry);
+  }
+
+  /**
+   * Ends the turn of a lease that is released. During a streak the next task of this process gets the lock, if possible
+   * with the same keys. Returns the round of the release, or undefined if the keys are reused and nothing is sent.
+   */
+  release(lease: EndedLease): Broadcast | undefined {
+    const { queue, entry, primitive, settings } = this;
+    const { lock, deadline, leftMs, keepMs, now } = lease;
+    const streak = this.#streak as Streak;
+    const nextTask = leftMs > 0 && keepMs === 0 ? queue.findNextTask(entry) : undefined;
+    const successor = mayContinue(streak, now) ? nextTask : undefined;
+    if (successor && canReuseKeys(lease, settings, successor.settings)) {
+      queue.leave(entry, successor, this.#succession({ ...lock, deadline, heldSince: now }, true));
+      return undefined;
+    }
+
+    const isFreeForOthers = !successor && keepMs === 0;
+    const streakMs = now.monotonicMs - streak.sinceMs;
+    const round = lock.claim.release({
+      keepMs,
+      publishes: settings.wakeUp && (isFreeForOthers || primitive.wakesAll === true),
+      wrap: isFreeForOthers ? this.#place?.release(streakMs, nextTask !== undefined) : undefined,
+    });
+    const leave = (): void =>
+      queue.leave(entry, successor, successor && this.#succession(lock, false));
+    // The next task's command must not overtake the release. After a streak, it must not beat the commands of clients that
+    // ignore the line either.
+    const hasStreakEnded = nextTask !== successor;
+    if (this.#nodeGroup.isOrdered && !hasStreakEnded) leave();
+    else round.onDecision(majorityAnswer, leave);
+    return round;
+  }
+
+  #beginStreak(): Streak {
+    // A call has a ticket only if it has waited for another process.
+    const waitingTasks = this.#place?.hasTicket ? this.queue.countOthers(this.entry) : Infinity;
+    return beginStreak(this.#nodeGroup.clock.monotonicMs(), waitingTasks, this.settings);
+  }
+
+  #succession(lock: HeldLock, reusesKeys: boolean): Succession {
+    return { streak: continueStreak(this.#streak as Streak), lock, place: this.#place, reusesKeys };
+  }
+
+  #reportWaiting(delayMs: number): void {
+    const { resources } = this.primitive;
+    const ahead = this.queue.countOthers(this.entry);
+    this.#nodeGroup.events.emit("waiting", { resources, delayMs, ahead });
+  }
+}
+
+/** The turn of `tryAcquire`. It does not wait in the local queue, and only looks whether this process has the lock. */
+export class ImmediateTurn extends Turn {
+  override request(): void {
+    const holder = this.queue.findHolder(this.primitive.queues);
+    if (holder) throw this.entry.createLocalRefusal(holder);
+  }
+
+  override tryBegin(): boolean {
+    return true;
+  }
+}
