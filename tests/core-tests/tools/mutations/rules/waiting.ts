@@ -65,7 +65,7 @@ export const WAITING: readonly Mutation[] = [
     name: "the in-process queue",
     violates: ["queue"],
     where: "acquire",
-    anchor: "await $turn.$waitToBegin($wait);",
+    anchor: "await $turn.waitToBegin($wait);",
     replacement: "{}",
   },
   {
@@ -98,8 +98,8 @@ export const WAITING: readonly Mutation[] = [
     name: "passing a task that waits for more",
     violates: ["queue"],
     where: "LocalQueue.#findPredecessor",
-    anchor: "$earlier.$isWithin($entry)",
-    replacement: "true",
+    anchor: "|| $earlier.$isWithin($entry)",
+    replacement: "|| true",
   },
   {
     // After the wait, no listener is left on the caller's signal.
