@@ -28,6 +28,11 @@ jobs:
           - simulate --minutes 20 --from ${{ github.run_number }}0000000 --elections
           - simulate --minutes 20 --from ${{ github.run_number }}0000000 --shared-locks
           - simulate --minutes 20 --from ${{ github.run_number }}0000000 --once
+          # The tests have time for only the first of these seeds.
+          - simulate --from 0 --until 200
+          - simulate --from 0 --until 200 --elections
+          - simulate --from 0 --until 200 --shared-locks
+          - simulate --from 0 --until 200 --once
           - soak
     steps:
       - uses: actions/checkout@v5
