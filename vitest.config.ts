@@ -14,12 +14,11 @@ const alias = toAliases([...listModules(), ...listRedlatchModules()]);
 /** The files that `npm test` runs, from each project's folder `test`. `npm run test:full` runs all others. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {
   core: ["**/*"],
-  "core-tests": [
-    "layers",
+  "core-tests": ["layers", "real-servers/{contention,fencing,sharing}"],
+  "core-tests-memory": [
     "memory/!(busy-lock|cost-of-waiting|fairness|permit-turns|reply-order)",
     "simulation/scenarios/!(restart-guard)",
     "simulation/first-seeds",
-    "real-servers/{contention,fencing,sharing}",
   ],
   redlock: ["scenarios"],
   "redlock-4": ["scenarios"],
@@ -31,20 +30,45 @@ const QUICK: Readonly<Record<string, readonly string[]>> = {
 /** Without a tier, vitest sees all files. */
 const tier = process.env["REDLATCH_TIER"];
 
-function selectFiles(name: string) {
-  const quick = (QUICK[name] ?? []).map((pattern) => `test/${pattern}.test.ts`);
+/** The files of `tests/core-tests` that form the project `core-tests-memory`. */
+const IN_MEMORY = "{memory,simulation}/**/*";
+
+/**
+ * The files of these projects reuse their workers, which saves about a second of CPU time for each. Tests with real
+ * servers do not: a connection that one file leaves open could reach a server of the next.
+ */
+const SHARING_WORKERS = ["core", "core-tests-memory", "testing"];
+
+interface ProjectOptions extends Record<string, unknown> {
+  readonly name?: string;
+  /** The project's files, from the folder `test`. */
+  readonly files?: string;
+  /** Those among them that belong to another project. */
+  readonly except?: readonly string[];
+}
+
+function selectFiles(name: string, files: string, except: readonly string[]) {
+  const toGlobs = (patterns: readonly string[]) => patterns.map((file) => `test/${file}.test.ts`);
+  const quick = toGlobs(QUICK[name] ?? []);
   return {
-    include: tier === "quick" ? quick : ["test/**/*.test.ts"],
-    exclude: [...defaultExclude, ...(tier === "full" ? quick : [])],
+    include: tier === "quick" ? quick : toGlobs([files]),
+    exclude: [...defaultExclude, ...toGlobs(except), ...(tier === "full" ? quick : [])],
   };
 }
 
-const project = (folder: string, options: Record<string, unknown> = {}) => ({
+const project = (
+  folder: string,
+  { name = basename(folder), files = "**/*", except = [], ...options }: ProjectOptions = {},
+) => ({
   resolve: { alias },
   test: {
-    name: basename(folder),
+    name,
     root: fromRoot(folder),
-    ...selectFiles(basename(folder)),
+    ...selectFiles(name, files, except),
+    ...(SHARING_WORKERS.includes(name) && {
+      isolate: false,
+      setupFiles: fromRoot("tests/reset-worker.ts"),
+    }),
     // Timeouts only end tests that hang. Replies can take seconds under load.
     testTimeout: 180_000,
     hookTimeout: 180_000,
@@ -67,7 +91,8 @@ export default defineConfig({
     onConsoleLog: (log) => !log.startsWith("[redlatch]"),
     projects: [
       ...foldersIn("packages").map((folder) => project(folder)),
-      project("tests/core-tests"),
+      project("tests/core-tests", { except: [IN_MEMORY] }),
+      project("tests/core-tests", { name: "core-tests-memory", files: IN_MEMORY }),
       project("tests/test-servers"),
       project("tests/nestjs"),
       // These run the built packages.

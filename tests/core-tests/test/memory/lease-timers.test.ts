@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from "node:async_hooks";
 import { Redlock } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
-import { afterEach, expect, it, vi } from "vitest";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 
 afterEach(() => vi.useRealTimers());
 
@@ -29,6 +29,7 @@ it("a lease is extended although the timers of an earlier one were cleared", asy
 
 it("a lease's signal aborts in the async context of its caller", async () => {
   const request = new AsyncLocalStorage<string>();
+  onTestFinished(() => request.disable());
   const redlock = new Redlock([memoryNode()], { ttlMs: 1_500 });
   const contexts = ["a", "b"].map((name) =>
     request.run(name, async () => {

@@ -76,6 +76,7 @@ it.each([[[0]], [[10_000]], [[0, 10_000, 5]]])(
 it("work that throws costs a few commands for each caller, and each gets its own error", async () => {
   const { deployment, redlock, count, after } = setUp();
   const context = new AsyncLocalStorage<number>();
+  onTestFinished(() => context.disable());
   const fail = () => {
     const caller = context.getStore();
     return after(20, 0).then(() => Promise.reject(caller));
