@@ -73,6 +73,8 @@ const project = (
     testTimeout: 180_000,
     hookTimeout: 180_000,
     expect: { poll: { timeout: 30_000 } },
+    // Node 20 parses these certificates at each start, which triples its time. The tests start many processes.
+    env: { NODE_EXTRA_CA_CERTS: "" },
     ...options,
   },
 });
@@ -104,6 +106,8 @@ export default defineConfig({
       }),
       project("tests/install", {
         globalSetup: fromRoot("tests/install/src/build.ts"),
+        // Only these tests download anything, and may need the certificates.
+        env: {},
         testTimeout: 600_000,
         hookTimeout: 600_000,
       }),
