@@ -1,6 +1,6 @@
 import { afterAll, vi } from "vitest";
 
-// Runs before each test file that shares its worker with others, and ends what the file has left behind.
+// Runs before each test file that shares its worker with others, and restores the globals afterwards.
 
 const { stackTraceLimit } = Error;
 

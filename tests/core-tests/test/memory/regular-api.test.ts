@@ -3,7 +3,11 @@ import { memoryNode } from "@redlatch/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Deployment } from "./deployment.ts";
 
-const createRedlock = () => new Redlock([memoryNode()]);
+function createRedlock(): Redlock {
+  const redlock = new Redlock([memoryNode()]);
+  onTestFinished(() => redlock.close({ graceMs: 0 }));
+  return redlock;
+}
 
 it("tryUsing takes its options before the work, like using", async () => {
   const redlock = createRedlock();
