@@ -18,10 +18,10 @@ function slope(values: readonly number[]): number {
 /** `pnpm soak` asks for more cycles than the tests have time for. */
 const AT_LEAST = Number(process.env["REDLATCH_CYCLES"] ?? 0);
 
-export function cycles(harness: Harness, usual: number, workers = 64): void {
+export function cycles(harness: Harness, usual: number, { workers = 64, servers = 5 } = {}): void {
   const count = Math.max(usual, AT_LEAST);
   describe(`${count} acquire/release cycles (${harness.title})`, () => {
-    const bed = new Testbed(harness);
+    const bed = new Testbed(harness, servers);
 
     it("many cycles of acquire and release leave a flat heap, no listener, no timer and no warning", {
       timeout: 480_000 + 40 * AT_LEAST,
