@@ -3,8 +3,8 @@ import { join, posix } from "node:path";
 import { Failure, main } from "./command.mjs";
 import { inRepository, readJson, repositoryAddress } from "./repository.mjs";
 
-// Writes the address of the repository, which the release workflow knows, to the manifests and READMEs of the published
-// packages. npm needs it for its provenance, and readers need it for links to files that the package does not contain.
+// Writes the address of the repository to the manifests and READMEs of the published packages. npm compares it with the
+// repository of the workflow that publishes, and readers need it for links to files that the package does not contain.
 
 /** Lists the folders of the published packages, from the root. */
 function publishedFolders() {

@@ -31,7 +31,7 @@ jobs:
         with:
           node-version: 24
           package-manager-cache: false
-      # pnpm publishes through npm, and trusted publishing needs npm 11.5.1 or newer.
+      # pnpm 10 publishes through npm, and trusted publishing needs npm 11.5.1 or newer.
       - run: npm install --global npm@^11.5.1
       - run: pnpm install --frozen-lockfile
       - name: push the built package, for installations from git
@@ -42,10 +42,10 @@ jobs:
       - uses: changesets/action@v1
         with:
           version: pnpm release:version
-          publish: pnpm release
+          # npm trusts a workflow only for packages that exist, so the first release is made by hand (CONTRIBUTING.md).
+          # Until the variable is set, this step only keeps the pull request up to date.
+          publish: ${{ vars.PUBLISH_TO_NPM == 'true' && 'pnpm release' || '' }}
           title: Release
           commit: Release
         env:
           GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
-          # Empty after the first release. npm cannot trust a workflow for a package that does not exist yet.
-          NPM_TOKEN: ${{ secrets.NPM_FIRST_RELEASE_TOKEN }}
