@@ -34,6 +34,7 @@ const groups: DefaultTheme.SidebarItem[] = [
     items: [
       page("README.md", "Getting started"),
       page("docs/installing.md"),
+      page("docs/upgrading.md"),
       page("docs/migration.md"),
       page("docs/choosing-an-adapter.md"),
       page("docs/reference.md"),
