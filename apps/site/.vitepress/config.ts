@@ -9,6 +9,7 @@ import { resolveVueForPages } from "../src/resolve-vue.ts";
 import { search } from "../src/search.ts";
 import { sidebar } from "../src/sidebar.ts";
 import { headingAnchor } from "../src/slug.ts";
+import { markWideTables } from "../src/tables.ts";
 
 const repository = repositoryAddress();
 const inSite = (...parts: string[]): string => inRepository("apps/site", ...parts);
@@ -36,7 +37,10 @@ export default defineConfig({
     // The text is GitHub's Markdown. This would read more into it.
     attrs: { disable: true },
     languageAlias: { crontab: "sh" },
-    config: (markdown) => rewriteLinks(markdown, repository),
+    config(markdown) {
+      rewriteLinks(markdown, repository);
+      markWideTables(markdown);
+    },
   },
 
   themeConfig: {

@@ -81,30 +81,33 @@ describe("the website in Chromium", () => {
     }
   });
 
-  it("the explanations in the reference's tables use the width of a phone", async () => {
+  it("a wide table shows its cells one below the other on a phone, with their headings", async () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await open("reference.html");
-    const widths = await page
-      .locator("main td:last-child")
-      .evaluateAll((cells) => cells.map((cell) => cell.clientWidth));
-    expect(widths).not.toEqual([]);
-    expect(Math.min(...widths)).toBeGreaterThan(300);
+    const cell = page.locator('main td[data-heading="default"]').first();
+    expect((await cell.boundingBox())!.width).toBeGreaterThan(300);
+    const label = await cell.evaluate((element) => getComputedStyle(element, "::before").content);
+    expect(label).toContain("default");
   });
 
-  it("no page has to be scrolled sideways on a phone", async () => {
+  it("no page and no table is cut off on a phone", async () => {
+    // Narrower than most phones, which have 390 pixels.
     await page.setViewportSize({ width: 360, height: 740 });
     await open("reference.html");
-    const tooWide = await page.evaluate(async (names) => {
-      const wide: string[] = [];
+    const cutOff = await page.evaluate(async (names) => {
+      const found: string[] = [];
       for (const name of names) {
         // Much faster than to open each page: they share their styles.
         const html = await (await fetch(name)).text();
         document.body.innerHTML = new DOMParser().parseFromString(html, "text/html").body.innerHTML;
-        const { scrollWidth, clientWidth } = document.documentElement;
-        if (scrollWidth > clientWidth) wide.push(`${name}: ${scrollWidth}`);
+        // A table scrolls by itself, so it does not make its page wider.
+        for (const element of [document.documentElement, ...document.querySelectorAll("table")]) {
+          const hidden = element.scrollWidth - element.clientWidth;
+          if (hidden > 0) found.push(`${name}: ${hidden} px of <${element.localName}>`);
+        }
       }
-      return wide;
+      return found;
     }, pages);
-    expect(tooWide).toEqual([]);
+    expect(cutOff).toEqual([]);
   });
 });
