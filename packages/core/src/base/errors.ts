@@ -36,13 +36,13 @@ export abstract class RedlockError extends Error {
 }
 
 /**
- * Enough nodes answered, and somebody else holds the lock, or several clients have split the votes. Also thrown if
- * the waiting time ended in the queue of this process.
+ * Enough nodes answered, but somebody else holds the lock, or several clients have split the votes. Also thrown if
+ * `waitMs` ran out while the call waited behind other tasks of this process.
  */
 export class ResourceHeldError extends RedlockError {
   override readonly name = "ResourceHeldError";
   override readonly code = "RESOURCE_HELD";
-  /** How long the holder's keys still live, in milliseconds, if known. An estimate. */
+  /** An estimate of the time until the holder's keys expire, in milliseconds, if known. */
   readonly remainingMs: number | undefined;
   /** The holder's `owner` label, if known. */
   readonly owner: string | undefined;
@@ -167,7 +167,10 @@ export class FingerprintMismatchError extends RedlockError {
   }
 }
 
-/** The work of `once` has run, but a majority may not have its value. Another caller may run it again. */
+/**
+ * The work of `once` has run, but its value may not be stored on a majority of the nodes. Another caller may run the
+ * work again.
+ */
 export class ResultNotStoredError extends RedlockError {
   override readonly name = "ResultNotStoredError";
   override readonly code = "RESULT_NOT_STORED";

@@ -3,11 +3,11 @@ import { findSimilarName } from "./similar-names.ts";
 import type { Vote } from "./vote.ts";
 
 /**
- * All events of a Redlock, and what their listeners receive. The events of one call have the same `resources` object, so
- * that a Map can tell calls apart.
+ * All events of a Redlock, and what their listeners receive. All events of one call share the same `resources` object,
+ * so you can use it as a Map key to track the call.
  */
 export interface RedlockEvents {
-  /** One attempt was decided. */
+  /** An attempt to acquire a lock succeeded or failed. */
   attempt: {
     readonly resources: readonly string[];
     readonly verdict: "won" | "lost";
@@ -19,14 +19,14 @@ export interface RedlockEvents {
     readonly resources: readonly string[];
     /** From the call to the lease, in milliseconds. */
     readonly waitedMs: number;
-    /** 0 if the lock was taken over from another task of this process. */
+    /** How many attempts the call made. 0 if it reused the keys of the previous task of this process. */
     readonly attempts: number;
-    /** True if a call of `once` has found a result while it took the lock. It does not run its work. */
+    /** True if a call of `once` found a stored result while acquiring the lock, and so does not run its work. */
     readonly isHit?: boolean;
   };
   /**
-   * A call ended without a lease. `tryAcquire` and `tryUsing` emit it, too. A candidate of an election that keeps
-   * waiting for the leader does not.
+   * A call ended without a lease. `tryAcquire` and `tryUsing` emit it, too. An election candidate that keeps waiting
+   * does not.
    */
   refused: {
     readonly resources: readonly string[];
@@ -40,8 +40,8 @@ export interface RedlockEvents {
     /** The holder's `owner` label, if known. */
     readonly owner: string | undefined;
     /**
-     * True if the call has needed no lock: `once` has found a result, or `forget` has found that its `value` is gone.
-     * This is no failure, whatever `code` says.
+     * True if the call needed no lock: `once` found a stored result, or `forget` found its `value` already gone. Such a
+     * call has succeeded, whatever `code` says.
      */
     readonly isHit?: boolean;
   };
@@ -52,13 +52,13 @@ export interface RedlockEvents {
     /** What the nodes have answered so far. */
     readonly votes: readonly Vote[];
   };
-  /** A lease ended before it was released. */
+  /** A lease ended before it was released, or its release found the keys gone. */
   lost: { readonly resources: readonly string[]; readonly error: RedlockError };
   /** A lease was released. `outcome` is what a majority of the nodes answered. */
   released: {
     readonly resources: readonly string[];
     readonly outcome: ReleaseOutcome;
-    /** What the nodes have answered so far. Empty if another task of this process took the lock over. */
+    /** What the nodes have answered so far. Empty if the next task of this process reuses the keys. */
     readonly votes: readonly Vote[];
   };
   /** A lease was handed over to another process. */
@@ -66,34 +66,35 @@ export interface RedlockEvents {
   /** A node gave no usable answer. Emitted once until the node recovers. */
   nodeFailed: { readonly node: string; readonly cause: Error };
   /**
-   * A failed node answers again. If it had refused acquisitions, for example because it was out of memory, it has
-   * granted one, or refused none for a minute.
+   * A failed node answers again. A node that was refusing acquisitions, for example because it was out of memory,
+   * counts as recovered once it grants a lock or has refused none for a minute.
    */
   nodeRecovered: { readonly node: string };
   /**
-   * Other clients of the `keyPrefix` use other nodes, so both can hold the same lock at the same time. Emitted at the
-   * first acquisition. The error names their nodes.
+   * Other clients of the `keyPrefix` use other nodes, so both can hold the same lock at the same time. The error lists
+   * their nodes. Emitted at the first acquisition. With `onNodeListMismatch: "refuse"`, later acquisitions emit it
+   * again, at most every 10 seconds.
    */
   nodeListMismatch: { readonly error: Error };
   /** A call has to wait. It tries again after `delayMs` at the latest. */
   waiting: {
     readonly resources: readonly string[];
     readonly delayMs: number;
-    /** How many wait before it: tasks of this process, or if it is the first of these, other processes. */
+    /** How many tasks of this process wait ahead of the call or, if there are none, how many other processes do. */
     readonly ahead: number;
   };
   /**
-   * A lease was garbage-collected without being released, and will expire. Reported if it is extended automatically,
-   * or if somebody listened for events when it was acquired.
+   * A lease was garbage-collected without being released, and will expire. Emitted only if the lease has `autoExtend`,
+   * or if this event had a listener when the lease was acquired.
    */
   unreleased: { readonly resources: readonly string[] };
-  /** `nodeFailed` and `lost` in one, as an Error that can be logged. */
+  /** A node failed or a lease was lost. Combines `nodeFailed` and `lost` as an Error that you can log. */
   error: Error;
 }
 
 /**
- * The result of a release. `released`: a majority deleted our keys. `expired`: the lock was already free or held by
- * somebody else. `unreachable`: too few nodes answered; the release continues in the background until the keys
+ * The result of a release. `released`: a majority deleted the lease's keys. `expired`: the lock was already free or
+ * held by somebody else. `unreachable`: too few nodes answered; the release continues in the background until the keys
  * expire.
  */
 export type ReleaseOutcome = "released" | "expired" | "unreachable";

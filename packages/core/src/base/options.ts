@@ -1,7 +1,10 @@
 import type { Clock } from "../runtime/clock.ts";
 import type { Random } from "../runtime/random.ts";
 
-/** Options of a single call. The constructor takes the same options as defaults. `undefined` means the default. */
+/**
+ * Options of a single call. The constructor takes the same options as defaults. An option that is `undefined` keeps its
+ * default.
+ */
 export interface CallOptions<Fencing extends boolean = boolean> {
   /**
    * How long the lock lives without an extension, in milliseconds: an integer of at least 10. If this process dies,
@@ -11,29 +14,31 @@ export interface CallOptions<Fencing extends boolean = boolean> {
    */
   readonly ttlMs?: number | undefined;
   /**
-   * How long to wait for the lock in all, in milliseconds: from 0 (one attempt) to Infinity.
+   * The total time to wait for the lock, in milliseconds: from 0 (one attempt) to Infinity.
    *
    * @defaultValue 10_000
    */
   readonly waitMs?: number | undefined;
   /**
-   * Base of the delay after a failed attempt, in milliseconds, above 0. While nodes fail, the delay doubles up to ten
-   * times the base. In the line of waiters the nodes say when to ask again. A base above 100 stretches their delays, up
-   * to 1.5 seconds or the base itself, so the call sends fewer commands and may miss its turn. If it can subscribe,
-   * that applies only while it is next.
+   * The first delay before a retry, in milliseconds, above 0. While nodes fail, the delay doubles with each attempt, up
+   * to ten times this value.
+   *
+   * While the lock is taken, the nodes tell each waiter when to poll. A value above 100 lengthens these intervals in
+   * proportion, up to 1.5 seconds or the value itself, whichever is longer. The call then sends fewer commands, but may
+   * miss its turn. A waiter that can subscribe uses the longer intervals only while it is next in line.
    *
    * @defaultValue 100
    */
   readonly retryDelayMs?: number | undefined;
   /**
-   * How far the delay is spread around its base, as a fraction: from 0 to below 1.
+   * How much the retry delay varies at random, as a fraction from 0 to below 1.
    *
    * @defaultValue 0.5
    */
   readonly retryJitter?: number | undefined;
   /**
-   * How long one node may take to answer, in milliseconds, above 0. At most half of `ttlMs`. Infinity waits for a
-   * majority as long as the lock would be valid.
+   * How long one node may take to answer, in milliseconds, above 0. It is capped at half of `ttlMs`. With Infinity, a
+   * call waits for a majority for as long as the lock would be valid.
    *
    * @defaultValue the adapter's own default, or else ttlMs / 20, at least 500 and at most 1_000
    */
@@ -53,57 +58,61 @@ export interface CallOptions<Fencing extends boolean = boolean> {
   readonly autoExtend?: boolean | undefined;
   /**
    * When automatic extension ends, in milliseconds after the lock was acquired: above 0, or Infinity. `lease.signal`
-   * then aborts with a HoldLimitError. The lease itself lasts until its deadline.
+   * then aborts with a HoldLimitError, and the lease expires at its deadline. By default, a job that runs for more than
+   * an hour therefore loses its lock, so raise this limit for long jobs.
    *
    * @defaultValue 3_600_000
    */
   readonly maxHoldMs?: number | undefined;
   /**
-   * How long the lock stays taken at least, in milliseconds, from 0. If you release it earlier, it stays taken for
-   * the rest of that time, and your call does not wait. Keeps a short scheduled job from running twice on machines
-   * whose clocks differ.
+   * The minimum time for which the lock stays taken, in milliseconds, from 0. If you release it earlier, it stays taken
+   * for the rest of that time, and your call does not wait.
+   *
+   * This keeps a short scheduled job from running twice on machines whose clocks differ. Choose about half the job's
+   * period: with a whole period, the lock is often still taken when the next run is due, and that run is skipped.
    *
    * @defaultValue 0
    */
   readonly minHoldMs?: number | undefined;
   /**
    * Gives each lease a `fencingToken`, with which the resource itself can refuse writers whose lease has ended. All
-   * clients of a resource must use it. Costs a second key for each resource, and sometimes a second round trip, so a
+   * clients of a resource must use it. It costs a second key for each resource, and sometimes a second round trip, so a
    * call may take one `nodeTimeoutMs` longer.
    *
    * Tokens grow as long as the nodes keep their data, whatever the clients' clocks say. A node forgets the last token
-   * one day after its lease has ended. From then on the order depends on the nodes' clocks, which must not differ by
-   * a day.
+   * one day after its lease has ended. From then on the order depends on the nodes' clocks, which must not differ by a
+   * day.
    *
    * @defaultValue false
    */
   readonly fencing?: Fencing | undefined;
   /**
-   * A release wakes waiting processes, on nodes that can publish and subscribe. The channels begin with the
-   * lock's key.
+   * Whether a release wakes waiting processes. This needs nodes that can publish and subscribe. The names of the
+   * channels begin with the lock's key.
    *
    * @defaultValue true
    */
   readonly wakeUp?: boolean | undefined;
   /**
-   * The part of the time for which a busy lock is left free for clients that do not know the line of waiters, such as
-   * other libraries: from 0 to below 1.
+   * The fraction of the time for which a busy lock is left free, from 0 to below 1. It gives clients that do not wait
+   * in line, such as other libraries, a chance to get the lock.
    *
    * @defaultValue 0.1 if `keyPrefix` is "" or "mutex:", otherwise 0
    */
   readonly freeShare?: number | undefined;
   /**
-   * Leaves the keys of a lost lease on the nodes until they expire. Set it if a program that knows their value may have
-   * taken them over, as programs do that use redlock or redis-semaphore. Only your own call of `release` deletes them.
+   * Lets the keys of a lost lease expire instead of deleting them. Set it if another program that knows their value may
+   * have taken them over, which is possible with redlock and redis-semaphore. An explicit call of `release` still
+   * deletes them.
    *
    * @defaultValue false: the keys are deleted, so that others need not wait for them
    */
   readonly keepLostKeys?: boolean | undefined;
-  /** A label that is stored with the lock. Other clients see it in errors, events and `inspect`. Not for secrets. */
+  /** A label for the holder, which other clients see in errors, events and `inspect`. Do not put secrets in it. */
   readonly owner?: string | undefined;
   /**
-   * Ends the waiting: the call rejects with the signal's own reason. In `using` and `tryUsing` it also aborts
-   * `lease.signal`. On a Redlock it also ends elections.
+   * Cancels the wait for the lock: the call rejects with the signal's own reason. In `using` and `tryUsing` it also
+   * aborts `lease.signal`. If you pass it to the constructor, it also ends elections.
    */
   readonly signal?: AbortSignal | undefined;
   /**
@@ -116,8 +125,8 @@ export interface CallOptions<Fencing extends boolean = boolean> {
 /** Options of `using` and `tryUsing`, in addition to {@link CallOptions}. */
 export interface UsingOptions<Fencing extends boolean = boolean> extends CallOptions<Fencing> {
   /**
-   * What `using` does if the lease was lost during the work: `"return"` the result of the work, or `"throw"` the
-   * loss.
+   * What `using` and `tryUsing` do if the lease was lost during the work: `"return"` the result of the work, or
+   * `"throw"` a LeaseLostError.
    *
    * @defaultValue "return"
    */
@@ -140,11 +149,11 @@ export interface RestartGuard {
   readonly durable?: boolean | undefined;
 }
 
-/** Options of the constructor: the defaults of all calls, and what applies to all of them. */
+/** Options of the constructor: the defaults of all calls, and the settings that a call cannot override. */
 export interface RedlockOptions<Fencing extends boolean = boolean> extends UsingOptions<Fencing> {
   /**
-   * Begins the Redis key of each lock. Use "" to exclude other libraries' locks on the same key, and theirs to
-   * exclude yours.
+   * The prefix of each lock's Redis key. Use "" to share locks with other libraries that use the resource name as the
+   * key.
    *
    * @defaultValue "lock:"
    */
@@ -159,9 +168,9 @@ export interface RedlockOptions<Fencing extends boolean = boolean> extends Using
    */
   readonly restartGuard?: RestartGuard | undefined;
   /**
-   * What happens if other clients of the `keyPrefix` have a list of nodes that does not exclude this client: `"warn"`
-   * emits the event `nodeListMismatch`, `"refuse"` also refuses all locks with a QuorumUnreachableError, and
-   * `"ignore"` does not compare the lists.
+   * What happens if other clients with the same `keyPrefix` use such different nodes that they could hold a lock at the
+   * same time as this client: `"warn"` emits the event `nodeListMismatch`, `"refuse"` also refuses all locks with a
+   * QuorumUnreachableError, and `"ignore"` does not compare the lists.
    *
    * @defaultValue "warn"
    */
@@ -175,7 +184,7 @@ export interface RedlockOptions<Fencing extends boolean = boolean> extends Using
 /** Options of `close`. */
 export interface CloseOptions {
   /**
-   * How long holders may take to end, in milliseconds: at least 0.
+   * How long `close` waits for running work to end, in milliseconds: at least 0.
    *
    * @defaultValue 5_000
    */
@@ -184,7 +193,8 @@ export interface CloseOptions {
    * Also waits for leases that you release yourself. A lease that is never released then delays `close` until the lease
    * expires, or for `graceMs`.
    *
-   * @defaultValue that of `drain`. If false, `close` waits only for the work of `using`, `tryUsing` and `Election`
+   * @defaultValue the value of `drain`. If false, `close` waits only for the work of `using`, `tryUsing`, `once` and
+   *   `Election`
    */
   readonly waitForLeases?: boolean | undefined;
   /**

@@ -19,9 +19,9 @@ export interface LeaseHandle {
   /** When the lock was acquired, in milliseconds since the epoch, by the clock of the first process. */
   readonly heldSinceMs: number;
   /**
-   * How long the keys live, counted from when the lock was acquired, in milliseconds. Together with the remaining
-   * time that the nodes report, it says how long the lock has been held, without comparing clocks. Absent in handles
-   * of older versions.
+   * The time from the acquisition until the keys expire, in milliseconds. `restore` subtracts the remaining time that
+   * the nodes report, and so learns how long the lock has been held without comparing clocks. Handles of older versions
+   * do not have it.
    */
   readonly lifetimeMs?: number;
 }
@@ -29,9 +29,12 @@ export interface LeaseHandle {
 /** A lock that is held until a deadline. Returned by the methods of a Redlock. */
 export class Lease<out Fencing extends boolean = boolean> {
   readonly #leaseState: LeaseState;
-  /** What is locked: sorted, without duplicates. */
+  /** The locked names, sorted and without duplicates. */
   readonly resources: readonly string[];
-  /** The random value in the lock's keys. Leases that follow each other in one process may have the same one. */
+  /**
+   * The random value in the lock's keys. Keep it out of logs. A lease that reuses the keys of the previous task of this
+   * process has the same token.
+   */
   readonly token: string;
   /**
    * With `fencing`: a positive integer that is larger than those of all earlier leases of the same resources. Send it
@@ -48,12 +51,13 @@ export class Lease<out Fencing extends boolean = boolean> {
   }
 
   /**
-   * Aborts when the lease is lost, at its deadline at the latest (LeaseLostError). Also aborts at `maxHoldMs`
-   * (HoldLimitError), at `close()` (RedlockClosedError), and in `using` with your own signal. Does not abort at
-   * `handOver()`, nor at `release()` unless that finds the lock lost.
+   * Aborts when the lease is lost, at its deadline at the latest (LeaseLostError). It also aborts when automatic
+   * extension ends at `maxHoldMs` (HoldLimitError), at `close()` (RedlockClosedError), and when the signal that you
+   * passed to `using` aborts. `handOver()` does not abort it, and `release()` does so only if it finds that the lock
+   * was lost.
    *
-   * If the event loop is blocked or the process is paused, it aborts late, and up to a second late after a sleep of the
-   * machine or a forward step of its clock. See {@link Lease.assertHeld}.
+   * The signal aborts late if the event loop is blocked or the process is paused. It can also be up to a second late
+   * after the machine has slept or its clock has jumped forward. See {@link Lease.assertHeld}.
    */
   get signal(): AbortSignal {
     return this.#leaseState.notice.watchSignal();
@@ -99,7 +103,7 @@ export class Lease<out Fencing extends boolean = boolean> {
 
   /**
    * Extends the lease. Never shortens it. Later extensions, including automatic ones, use the last TTL that was asked
-   * for. `addMs` does not change it.
+   * for. `addMs` does not change that TTL.
    *
    * @param by - The TTL from now in milliseconds (an integer of at least 10), the same as `{ ttlMs }`, or `{ addMs }`
    *   to add to the remaining time.
@@ -107,6 +111,7 @@ export class Lease<out Fencing extends boolean = boolean> {
    * @throws LeaseLostError (LEASE_LOST) if the lease is lost. It cannot become valid again.
    * @throws QuorumUnreachableError (QUORUM_UNREACHABLE) if fewer than a majority of the nodes answered. The old
    *   deadline remains, and you may try again until then.
+   * @throws RedlockClosedError (CLOSED) after `close()` has finished.
    * @throws RangeError or TypeError for a wrong `by`, before anything is sent.
    * @example
    * ```ts
@@ -123,16 +128,18 @@ export class Lease<out Fencing extends boolean = boolean> {
   }
 
   /**
-   * Releases the lock. Resolves with `released`, `expired` or `unreachable` when a majority of the nodes has
-   * answered. Never rejects, and a second call gets the same answer.
+   * Releases the lock. Resolves with `released`, `expired` or `unreachable` when a majority of the nodes has answered.
+   * Never rejects, and a second call gets the same answer.
    *
-   * If another caller in this process is waiting, it takes over the keys. No command is sent, and the result is
-   * `released`.
+   * After a short hold, the next waiting task of this process may reuse the keys. Then no command is sent, and the
+   * result is `released`. Tasks reuse keys for at most half of `retryDelayMs` (50 ms by default) after their process
+   * acquired the lock, only if their options match, and never with `fencing`.
    *
-   * If the lease was lost and the program has never looked at it, a warning is printed on the console.
+   * If the lease was lost, `release` prints a warning on the console, unless your program has checked the lease or
+   * listens for `lost`.
    *
-   * @param options - `minHoldMs`: replaces the option of the lease, in milliseconds, at least 0. With 0 the lock is
-   *   free at once, for example after the work has failed.
+   * @param options - `minHoldMs`: overrides the lease's option of that name, in milliseconds, at least 0. With 0 the
+   *   lock is free at once, for example after the work has failed.
    * @throws RangeError or TypeError for a wrong `minHoldMs`, before anything is sent.
    */
   release({
@@ -153,10 +160,11 @@ export class Lease<out Fencing extends boolean = boolean> {
 
   /**
    * Hands the lease over to another process, which takes it over with `redlock.restore(handle)`. This lease is no
-   * longer held and no longer extended, so the other process has to restore it before the deadline. Restore each
-   * handle only once: nobody can detect a second time.
+   * longer held and no longer extended, so the other process has to restore it before the deadline. Restore each handle
+   * only once: Redlatch cannot detect a second restore, which would give the lock two holders.
    *
    * @throws LeaseLostError (LEASE_LOST) if the lease is not valid.
+   * @throws TypeError if the lease belongs to a read lock or to `once`.
    */
   handOver(): LeaseHandle {
     const {
@@ -186,7 +194,7 @@ export class Lease<out Fencing extends boolean = boolean> {
     };
   }
 
-  /** The lease for logs, without its token. Logging a lease does not count as watching it. */
+  /** The lease for logs, without its token. Logging a lease does not suppress the warning about a lost lease. */
   toJSON(): {
     resources: readonly string[];
     fencingToken: number | undefined;
