@@ -5,7 +5,7 @@ const START_PAGE = "apps/site/start-page.md";
 export const excludedFiles: readonly string[] = [
   "**/CHANGELOG.md",
   "apps/playground/README.md",
-  "benchmarks/results/quick/**",
+  "benchmarks/results/**",
   "packages/*/api/**",
   "packages/core/README.md",
 ];

@@ -1,14 +1,10 @@
 import type { DefaultTheme } from "vitepress";
 
-/** Tables of figures match every search, but answer none. */
-const isFindable = (file: string): boolean => !file.includes("/benchmarks/results/");
-
 /** The search runs in the browser, on an index that is part of the website. */
 export const search: DefaultTheme.Config["search"] = {
   provider: "local",
   options: {
     _render(source, env, markdown) {
-      if (!isFindable(env.path)) return "";
       // Nobody sees the colours of this code, and they take time.
       const { highlight = null } = markdown.options;
       markdown.set({ highlight: null });

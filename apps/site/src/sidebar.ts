@@ -89,7 +89,7 @@ const groups: DefaultTheme.SidebarItem[] = [
     items: [
       page("docs/correctness.md"),
       page("docs/comparison.md"),
-      { ...page("benchmarks/README.md"), collapsed: true, items: pagesIn("benchmarks/results") },
+      page("benchmarks/README.md"),
       page("ARCHITECTURE.md"),
       { ...page("docs/decisions/README.md"), collapsed: true, items: pagesIn("docs/decisions") },
     ],

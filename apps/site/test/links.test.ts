@@ -63,7 +63,7 @@ it("a link to a source file leads to the repository, or to a copy if its address
     "https://example.com/redlatch/blob/main/apps/node-cron/src/job.ts",
   );
   expect(resolve("src/job.ts")).toBe("/source/apps/node-cron/src/job.ts.txt");
-  expect(resolve("../../benchmarks/results")).toBe("/benchmarks/results/contention.md");
+  expect(resolve("../../benchmarks")).toBe("/benchmarks/index.md");
   expect(resolve("../../docs/fencing.md#redis")).toBe("/fencing.md#redis");
   expect(resolve("../playground/README.md")).toBe(`${basePath}playground/`);
 });
