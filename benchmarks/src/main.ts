@@ -1,32 +1,48 @@
-import { relative } from "node:path";
+import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { watchOtherPrograms } from "./measure/other-programs.ts";
+import { Trials } from "./measure/rounds.ts";
 import { sum } from "./measure/statistics.ts";
-import { catchStrayErrors } from "./measure/stray-errors.ts";
+import { type Details, writeDetails } from "./report/details.ts";
 import { startRecord } from "./report/machine.ts";
-import { watchOtherPrograms } from "./report/other-programs.ts";
-import { writeResults } from "./report/write-results.ts";
-import type { Bench, Scenario } from "./scenario.ts";
-import { scenarios } from "./scenarios/index.ts";
+import { findObstacle, updatePage } from "./report/page.ts";
+import type { Scenario } from "./scenario.ts";
+import { otherScenarios, pageScenarios } from "./scenarios/index.ts";
 import { full, quick, type Sizes } from "./sizes.ts";
+import { earlier } from "./subjects/index.ts";
 
-const USAGE = `pnpm bench [options]: measures redlatch and other libraries on real servers on this machine
+const scenarios = [...pageScenarios, ...otherScenarios];
 
-  --quick         run everything in under two minutes. The figures are not reliable
-  --only WORDS    only scenarios whose name contains one of the words, e.g. --only cycles,faults
-  --skip WORDS    all other scenarios, e.g. --skip scale
+const listNames = (list: readonly Scenario[]): string => list.map(({ name }) => name).join(", ");
+
+const USAGE = `pnpm bench [options]: measures Redlatch and other libraries on real servers, and updates docs/comparison.md
+
+  --quick         a run of a few seconds for each scenario. The figures are not reliable, and the page is not changed
+  --only WORDS    only scenarios whose name contains one of the words, e.g. --only usage,faults
+  --skip WORDS    leaves such scenarios out, e.g. --skip contention
   --help          print this text
 
-With AGAINST=<commit> in the environment, redlatch at that commit is measured, too.
+With AGAINST=<commit> in the environment, Redlatch at that commit is measured, too, and the page is not changed.
 
-scenarios: ${scenarios.map(({ name }) => name).join(", ")}
-results: benchmarks/results/<scenario>.md and .json, and targets.md (with --quick in benchmarks/results/quick)`;
+scenarios of the page: ${listNames(pageScenarios)}
+only with --only: ${listNames(otherScenarios)}
+details: benchmarks/results/<scenario>.md and .json, or in its folders quick and against`;
 
-const RESULTS = fileURLToPath(new URL("../results", import.meta.url));
+/** Where a run writes. */
+export interface Paths {
+  readonly results: string;
+  readonly page: string;
+}
+
+const PATHS: Paths = {
+  results: fileURLToPath(new URL("../results", import.meta.url)),
+  page: fileURLToPath(new URL("../../docs/comparison.md", import.meta.url)),
+};
 const WRONG_USAGE = 2;
 
 /** Runs what the command line requests. Returns the exit code. */
-export async function main(args: readonly string[]): Promise<number> {
+export async function main(args: readonly string[], paths: Paths = PATHS): Promise<number> {
   let values: ReturnType<typeof parseArguments>;
   try {
     values = parseArguments(args);
@@ -46,17 +62,21 @@ export async function main(args: readonly string[]): Promise<number> {
   const sizes = values.quick ? quick : full;
   console.log(describePlan(chosen, sizes));
   // The results of each scenario are written when it is done, so an interrupted run keeps them.
-  let failures = 0;
+  const failed: string[] = [];
   for (const [index, scenario] of chosen.entries()) {
     console.log(`${index + 1} of ${chosen.length}, ${scenario.name}: ${scenario.title}`);
     try {
-      await runOne(scenario, sizes, values.quick);
+      if (!(await report(await measure(scenario, sizes), paths))) failed.push(scenario.name);
     } catch (error) {
-      failures++;
+      failed.push(scenario.name);
       console.error(`${scenario.name} failed, and its old results were kept:`, error);
     }
   }
-  return failures === 0 ? 0 : 1;
+  if (failed.length === 0) return 0;
+  console.error(
+    `These scenarios failed or were disturbed: ${failed.join(",")}. Repeat them with --only.`,
+  );
+  return 1;
 }
 
 const parseArguments = (args: readonly string[]) =>
@@ -82,9 +102,9 @@ const splitWords = (list: string | undefined): readonly string[] =>
 function chosenBy(only: string | undefined, skip: string | undefined): readonly Scenario[] {
   const has = (list: string | undefined, { name }: Scenario): boolean =>
     splitWords(list).some((word) => name.includes(word));
-  return scenarios.filter(
-    (scenario) => (only === undefined || has(only, scenario)) && !has(skip, scenario),
-  );
+  const wanted =
+    only === undefined ? pageScenarios : scenarios.filter((scenario) => has(only, scenario));
+  return wanted.filter((scenario) => !has(skip, scenario));
 }
 
 function describePlan(chosen: readonly Scenario[], sizes: Sizes): string {
@@ -99,37 +119,35 @@ function describePlan(chosen: readonly Scenario[], sizes: Sizes): string {
 const duration = (seconds: number): string =>
   seconds < 120 ? `${seconds.toFixed(0)} s` : `${(seconds / 60).toFixed(0)} minutes`;
 
-const strays = catchStrayErrors();
-
-async function runOne(scenario: Scenario, sizes: Sizes, isQuick: boolean): Promise<void> {
+async function measure(scenario: Scenario, sizes: Sizes): Promise<Details> {
   const record = startRecord();
-  const others = watchOtherPrograms();
+  const readOtherPrograms = watchOtherPrograms();
   const startMs = performance.now();
-  const bench: Bench = {
-    sizes,
-    strays,
-    say: (line) => console.log(`  ${line}`),
+  const trials = new Trials(sizes.repeatShare);
+  const findings = await scenario.run({ sizes, trials, say: (line) => console.log(`  ${line}`) });
+  return {
+    scenario: scenario.name,
+    title: scenario.title,
+    ...record,
+    seconds: (performance.now() - startMs) / 1_000,
+    isQuick: sizes === quick,
+    hasEarlierCommit: earlier.length > 0,
+    counts: trials.counts,
+    otherPrograms: readOtherPrograms(),
+    ...findings,
   };
-  const findings = await scenario.run(bench);
-  const seconds = (performance.now() - startMs) / 1_000;
-  const uncaught = strays
-    .take()
-    .map((line) => `Unhandled errors of ${line}. By default they end the process.`);
-  const notes = [...findings.notes, ...uncaught];
-  const folder = isQuick ? `${RESULTS}/quick` : RESULTS;
-  const path = await writeResults(
-    folder,
-    scenario,
-    { ...findings, notes },
-    {
-      ...record,
-      otherPrograms: await others.stop(),
-      seconds,
-      isQuick,
-    },
-  );
-  const estimate = scenario.secondsFor(sizes).toFixed(0);
-  console.log(
-    `  took ${seconds.toFixed(0)} s (estimated ${estimate}), ${relative(process.cwd(), path)}`,
-  );
+}
+
+/** Writes the details, and the page if they are fit for it. Returns false if the scenario has to be run again. */
+export async function report(details: Details, paths: Paths): Promise<boolean> {
+  const { scenario, seconds, isQuick, hasEarlierCommit, counts } = details;
+  const folder = isQuick ? "quick" : hasEarlierCommit ? "against" : "";
+  const path = await writeDetails(join(paths.results, folder), details);
+  console.log(`  took ${seconds.toFixed(0)} s, details in ${relative(process.cwd(), path)}`);
+  if (pageScenarios.some(({ name }) => name === scenario)) {
+    const obstacle = findObstacle(details);
+    if (obstacle === undefined) await updatePage(paths.page, details);
+    console.log(obstacle ? `  the page was not changed: ${obstacle}` : "  the page was updated");
+  }
+  return isQuick || counts.unreliable === 0;
 }

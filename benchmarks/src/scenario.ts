@@ -1,4 +1,4 @@
-import type { StrayErrors } from "./measure/stray-errors.ts";
+import type { Trials } from "./measure/rounds.ts";
 import type { Sizes } from "./sizes.ts";
 import type { Subject } from "./subject.ts";
 
@@ -11,50 +11,39 @@ export interface Table {
 
 export interface Bar {
   readonly label: string;
-  /** NaN if there is none. `text` then says why. */
   readonly value: number;
   readonly text: string;
   readonly kind: Subject["kind"];
 }
 
 export interface Chart {
-  /** A part of the file's name. */
-  readonly name: string;
   readonly title: string;
-  readonly bars: readonly Bar[];
-}
-
-/** Figures of a subject for programs. targets.md is made from them. */
-export interface Measurement {
-  /** The same name as in the tables. */
-  readonly subject: string;
-  readonly kind: Subject["kind"];
-  /** The setting, if a scenario measures a subject in several: "5 nodes, 64 at a time". */
-  readonly place: string;
-  /** The names contain the units. A missing figure is NaN, or null if it was read from a file. */
-  readonly figures: Readonly<Record<string, number | null>>;
+  readonly subtitle: string;
+  /** All groups have the same scale. */
+  readonly groups: readonly { readonly title: string; readonly bars: readonly Bar[] }[];
 }
 
 export interface Findings {
   readonly tables: readonly Table[];
-  readonly charts: readonly Chart[];
-  readonly measurements: readonly Measurement[];
+  readonly chart?: Chart;
   /** How the scenario was measured, and what readers have to know. */
   readonly notes: readonly string[];
+  /** The results of the single trials. They are only written to the details. */
+  readonly trials?: unknown;
 }
 
 export interface Bench {
   readonly sizes: Sizes;
-  readonly strays: StrayErrors;
+  readonly trials: Trials;
   /** Prints the progress. */
   say(line: string): void;
 }
 
 export interface Scenario {
-  /** The name of the result files, which `--only` searches. */
+  /** The name of its files and of its markers in the page, which `--only` searches. */
   readonly name: string;
   readonly title: string;
-  /** Returns the approximate duration on two cores. */
+  /** Returns the approximate duration on two cores, without repeated trials. */
   secondsFor(sizes: Sizes): number;
   run(bench: Bench): Promise<Findings>;
 }

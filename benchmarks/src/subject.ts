@@ -8,8 +8,6 @@ export interface Terms {
   readonly waitMs?: number;
   /** For libraries that poll: the interval instead of their default. */
   readonly pollMs?: number;
-  /** For Redlatch: whether each call has the option `ttlMs`, and not only the constructor. */
-  readonly passesOptions?: boolean;
 }
 
 /** A subject with open connections. */
@@ -23,27 +21,18 @@ export interface Locker {
   close(): Promise<void> | void;
 }
 
-export type Driver = "ioredis" | "node-redis" | "none";
-
 /** What is measured: a library with a driver, or commands without a library. */
 export interface Subject {
   /** The unique name in the tables. */
   readonly name: string;
-  readonly driver: Driver;
-  readonly kind: "redlatch" | "peer" | "raw" | "local";
+  readonly driver: "ioredis" | "node-redis";
+  readonly kind: "redlatch" | "peer" | "raw";
   /** The most servers that it can use. */
   readonly maxNodes: number;
-  /** Whether its polling interval can be set. */
-  readonly polls: boolean;
-  /**
-   * Commands that its scripts call inside the server, which are not sent over the network. In lower case, like in
-   * Redis.
-   */
-  readonly innerCommands: readonly string[];
   /** Opens its own connections to the servers. Resolves when all of them are open. */
   open(urls: readonly string[], terms: Terms): Promise<Locker>;
 }
 
-/** Returns the servers that a subject can use. */
-export const serversFor = <Item>({ maxNodes }: Subject, all: readonly Item[]): readonly Item[] =>
-  all.slice(0, maxNodes);
+/** Returns the subjects that can use this many servers. */
+export const selectForServers = (subjects: readonly Subject[], servers: number): Subject[] =>
+  subjects.filter(({ maxNodes }) => maxNodes >= servers);

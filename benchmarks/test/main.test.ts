@@ -5,7 +5,7 @@ it.each([
   { args: ["--qick"], fault: /'--qick'/ },
   { args: ["hand-over"], fault: /'hand-over'/ },
   { args: ["--only", "hand-ovr"], fault: /^no scenario's name contains hand-ovr/ },
-  { args: ["--only", "cycles", "--skip", "cycles"], fault: /^nothing is left to run/ },
+  { args: ["--only", "usage", "--skip", "usage"], fault: /^nothing is left to run/ },
 ])("the benchmark program refuses $args with the reason and the usage", async ({ args, fault }) => {
   const printed = vi.spyOn(console, "error").mockImplementation(() => {});
   try {

@@ -1,16 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { calm } from "../src/measure/calm.ts";
 import { runCycles } from "../src/measure/cycles.ts";
-import { heapKept } from "../src/measure/heap.ts";
 import { NO_ANSWER, within } from "../src/measure/limit.ts";
+import { watchOtherPrograms } from "../src/measure/other-programs.ts";
 import { overlapsIn } from "../src/measure/overlaps.ts";
-import { rotated } from "../src/measure/rounds.ts";
-import { stallsIn } from "../src/measure/stalls.ts";
-import { fitSlope, median, percentile } from "../src/measure/statistics.ts";
-import { describeFairness, leastToMean, runWaiters } from "../src/measure/waiters.ts";
-import { trafficIn } from "../src/measure/wire-meter.ts";
+import { rotated, Trials } from "../src/measure/rounds.ts";
+import { median, percentile } from "../src/measure/statistics.ts";
+import { leastToMean, runWaiters } from "../src/measure/waiters.ts";
+import { countCommandsIn } from "../src/measure/wire-meter.ts";
 import type { Locker } from "../src/subject.ts";
-import { endure } from "../src/workers/endurance.ts";
 
 const never: Locker = { acquire: () => new Promise(() => {}), close: () => {} };
 const broken: Locker = { acquire: () => Promise.reject(new Error("no")), close: () => {} };
@@ -24,60 +21,63 @@ it("percentiles are values that occurred", () => {
 
 it("percentiles of no values are not numbers", () => expect(median([])).toBeNaN());
 
-it("a slope is that of the straight line that fits best", () => {
-  expect(
-    fitSlope([
-      [0, 1],
-      [1, 3],
-      [2, 5],
-    ]),
-  ).toBe(2);
-  expect(
-    fitSlope([
-      [0, 0],
-      [1, 2],
-      [2, 1],
-    ]),
-  ).toBe(0.5);
-  expect(fitSlope([[1, 1]])).toBeNaN();
-});
+describe("trials", () => {
+  /** Runs the items "a" and "b" in three rounds. The nth trial has the nth speed and the nth use by other programs. */
+  async function run(
+    repeatShare: number,
+    speeds: number[],
+    shares: number[],
+    findsOutliers = true,
+  ) {
+    const trials = new Trials(repeatShare, () => () => shares.shift() ?? 0);
+    const results = await trials.runRounds({
+      items: ["a", "b"],
+      rounds: 3,
+      run: async () => speeds.shift() ?? 100,
+      speeds: (speed) => (findsOutliers ? [speed] : []),
+    });
+    return { ...Object.fromEntries(results), ...trials.counts };
+  }
 
-it("a machine counts as calm when its timers are punctual", async () => {
-  const startMs = performance.now();
-  const calmed = calm(100, 5_000);
-  while (performance.now() < startMs + 200);
-  await calmed;
-  expect(performance.now() - startMs).toBeGreaterThan(290);
-});
-
-it("the wait for a calm machine ends at its limit", async () => {
-  const startMs = performance.now();
-  await calm(60_000, 60);
-  expect(performance.now() - startMs).toBeLessThan(10_000);
-});
-
-describe("endurance", () => {
-  const wish = { keyPrefix: "key", concurrency: 2, durationMs: 60, sampleEveryMs: 5 };
-
-  it("an endurance run shows memory that is not freed", async () => {
-    const kept: unknown[] = [];
-    const leaking: Locker = {
-      acquire: async () => {
-        kept.push(new Array(10_000).fill(0));
-        await new Promise((resolve) => setTimeout(resolve, 1));
-        return async () => {};
-      },
-      close: () => {},
-    };
-    const before = heapKept() + process.memoryUsage().external;
-    const { samples, cycles } = await endure(leaking, wish);
-    expect(cycles).toBeGreaterThan(0);
-    expect((samples.at(-1)?.keptBytes ?? 0) - before).toBeGreaterThan(cycles * 40_000);
+  it("quiet trials are not repeated, although one item is much slower than another", async () => {
+    expect(await run(1, [100, 10, 11, 90, 80, 12], [])).toEqual({
+      a: [100, 90, 80],
+      b: [10, 11, 12],
+      planned: 6,
+      repeated: 0,
+      unreliable: 0,
+    });
   });
 
-  it("an endurance run ends if no command is answered", async () => {
-    expect(await endure(never, wish)).toMatchObject({ cycles: 0, failed: 0 });
+  it("a trial that other programs disturbed is replaced, until one is quiet", async () => {
+    const shares = [0.9, 0, 0, 0, 0, 0, 0.9];
+    expect(await run(1, [70], shares)).toMatchObject({
+      a: [100, 100, 100],
+      repeated: 2,
+      unreliable: 0,
+    });
   });
+
+  it("a very slow trial is repeated once, and counts if it is slow again", async () => {
+    const speeds = [16, 100, 100, 100, 100, 100, 20];
+    expect(await run(1, speeds, [])).toMatchObject({ a: [20, 100, 100], repeated: 1 });
+  });
+
+  it("a very slow trial counts if the scenario does not look for outliers", async () => {
+    expect(await run(1, [16], [], false)).toMatchObject({ a: [16, 100, 100], repeated: 0 });
+  });
+
+  it("on a machine that stays busy the repeats end, and the items are unreliable", async () => {
+    expect(await run(0.5, [], Array(100).fill(1))).toMatchObject({ repeated: 3, unreliable: 2 });
+  });
+
+  it("the last repeat goes to the item whose median is in doubt", async () => {
+    expect(await run(0.1, [], [1, 1, 1])).toMatchObject({ repeated: 1, unreliable: 0 });
+  });
+});
+
+it("the use of the CPU by other programs is a share of one core", () => {
+  expect(watchOtherPrograms()()).toBeGreaterThanOrEqual(0);
 });
 
 it("each round begins with another subject", () => {
@@ -127,46 +127,35 @@ it("overlaps are sections that begin before all earlier ones have ended, in what
   expect(overlapsIn([])).toBe(0);
 });
 
-it("stalls are trials below half of the median", () => {
-  expect(stallsIn([100, 90, 110, 44, 5])).toBe(2);
-  expect(stallsIn([100, 90, 110, 95, 5])).toBe(1);
-  expect(stallsIn([])).toBe(0);
-});
-
 describe("waiters", () => {
-  const wish = { key: "key", waiters: 2, sectionMs: 1, durationMs: 20, graceMs: 10 };
+  const wish = { key: "key", waiters: 2, holdMs: 1, durationMs: 20, limitMs: 10 };
 
   it("the measurement shows if a lock lets two waiting clients in", async () => {
     const { spans } = await runWaiters(open, wish);
     expect(overlapsIn(spans)).toBeGreaterThan(0);
   });
 
-  it("waiting clients that get no answer are counted", async () => {
-    expect(await runWaiters(never, wish)).toMatchObject({ stuck: 2, sections: [0, 0] });
+  it("calls that get no answer count as timeouts, and the measurement ends", async () => {
+    expect(await runWaiters(never, wish)).toMatchObject({ timeouts: 2, locks: 0 });
+  });
+
+  it("calls that give up count as timeouts, and with their waits", async () => {
+    const { timeouts, waitsMs } = await runWaiters(broken, wish);
+    expect(timeouts).toBeGreaterThanOrEqual(2);
+    expect(waitsMs).toHaveLength(timeouts);
   });
 
   it("the waiting client with the fewest turns is compared with the mean", () => {
     expect(leastToMean([1, 3])).toBe(0.5);
     expect(leastToMean([0, 0])).toBe(0);
   });
-
-  it("the measurement shows if waiting clients are served evenly", () => {
-    expect(describeFairness([10, 5])).toBe("2.00");
-    expect(describeFairness([10, 0, 0])).toBe("2 of 3 got none");
-    expect(describeFairness([0, 0])).toBe("nobody got in");
-  });
 });
 
-describe("traffic", () => {
+it("commands on the wire are those that INFO reports, without the commands that scripts call", () => {
   const info = [
-    "total_net_input_bytes:700",
-    "total_net_output_bytes:80",
     "cmdstat_evalsha:calls=3,usec=1",
     "cmdstat_get:calls=4,usec=1",
     "cmdstat_client|setinfo:calls=2,usec=1",
   ].join("\r\n");
-
-  it("traffic is what INFO reports, without the commands that scripts call", () => {
-    expect(trafficIn(info, ["get"])).toEqual({ commands: 5, bytesIn: 700, bytesOut: 80 });
-  });
+  expect(countCommandsIn(info)).toBe(5);
 });

@@ -1,121 +1,103 @@
-import { describe, expect, it } from "vitest";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { expect, it } from "vitest";
+import { report } from "../src/main.ts";
 import { barChart } from "../src/report/bar-chart.ts";
-import { collectData } from "../src/report/data.ts";
-import { figure, ratio } from "../src/report/figures.ts";
-import { Found } from "../src/report/found.ts";
-import { renderMarkdown } from "../src/report/markdown.ts";
-import { watchOtherPrograms } from "../src/report/other-programs.ts";
-import { targetsText } from "../src/report/targets-text.ts";
+import type { Details } from "../src/report/details.ts";
+import { counted, figure, ratio, rounded } from "../src/report/figures.ts";
+import { renderSection } from "../src/report/markdown.ts";
+import { replaceSection } from "../src/report/page.ts";
+import { createWorkspace } from "./workspace.ts";
 
-const scenario = {
-  name: "races",
+const details: Details = {
+  scenario: "usage",
   title: "Races",
-  secondsFor: () => 1,
-  run: () => Promise.reject(new Error("unused")),
-};
-const record = {
   machine: "one core",
-  node: "v20",
-  server: "Redis 7",
+  programs: ["Node 20", "Redis 7"],
   commit: "abc",
-  startedAt: new Date("2026-01-02T03:04:05Z"),
-  loadBefore: 0.5,
-  otherPrograms: [0.02, 0.5, 0.03],
+  startedAt: "2026-01-02T03:04:05Z",
   seconds: 12,
   isQuick: false,
-};
-const findings = {
+  hasEarlierCommit: false,
+  counts: { planned: 10, repeated: 1, unreliable: 0 },
+  otherPrograms: 0.03,
   notes: ["Mind the gap."],
-  charts: [{ name: "speed", title: "Speed", bars: [] }],
-  measurements: [
-    { subject: "a", kind: "peer", place: "here", figures: { ms: 1 / 3, none: Number.NaN } },
-  ],
+  chart: { title: "Speed", subtitle: "More is better.", groups: [] },
   tables: [{ title: "All", columns: ["subject", "ms"], rows: [["a", "1"]] }],
-} as const;
+};
+const disturbed = { ...details, counts: { ...details.counts, unreliable: 1 } };
 
-it("results say where, when and on which commit they were measured, and contain tables and pictures", () => {
-  const text = renderMarkdown(scenario, findings, record);
-  expect(text).toContain("# Races\n");
-  expect(text).toContain("- machine: one core\n");
-  expect(text).toContain("2026-01-02 03:04 UTC, commit abc, 12 s\n");
-  expect(text).toContain("0.5; other programs used 3 % of one core meanwhile");
-  expect(text).toContain("50 % at most");
-  expect(text).toContain("![Speed](races-speed.svg)");
+it("a section has its chart, tables and method, and says where, when and with what it was measured", () => {
+  const text = renderSection(details, "speed.svg");
+  expect(text).toMatch(/!\[Speed.*\]\(speed.svg\)/);
   expect(text).toContain("| subject |  ms |\n| ------- | --: |\n| a       |   1 |");
-  expect(text).not.toMatch(/--quick|times are not reliable/);
-});
-
-it("results of a busy machine say so", () => {
-  const text = renderMarkdown(scenario, findings, { ...record, otherPrograms: [0.1, 0.6, 0.7] });
-  expect(text).toContain("The machine was busy");
-});
-
-it("results of a quick run say so", () => {
-  expect(renderMarkdown(scenario, findings, { ...record, isQuick: true })).toContain(
-    "The figures are not reliable",
+  expect(text.replaceAll("\n", " ")).toContain(
+    "Mind the gap.  Measured by `pnpm bench --only usage` on 2 January 2026, at commit abc: one core, Node 20, " +
+      "Redis 7. Other programs used 3 % of one core, and 1 of 10 trials were repeated.",
   );
+  expect(text).not.toContain("not reliable");
 });
 
-it("other programs are reported if the system shows them, and this process is not one of them", async () => {
-  const others = watchOtherPrograms();
-  const shares = await others.stop();
-  expect(shares.length).toBeLessThanOrEqual(1);
-  for (const share of shares) expect(share).toBeGreaterThanOrEqual(0);
+it("the prose of a section wraps at 120 columns, but not inside of code", () => {
+  const words = "word ".repeat(23).trim();
+  const text = renderSection({ ...details, notes: [`${words} \`a b c d\`.`] }, "");
+  expect(text).toContain(`\n${words}\n\`a b c d\`.\n`);
 });
 
-it("data for programs has few digits, null for a missing figure, and says if it can be trusted", () => {
-  const data = collectData(scenario, findings, record);
-  expect(data.measurements[0]?.figures).toEqual({ ms: 0.333333, none: null });
-  expect(data).toMatchObject({ scenario: "races", isBusy: false, otherPrograms: 0.03 });
+it("a full run replaces its own section and chart, and nothing else of the page", async () => {
+  const paths = await createWorkspace();
+  const before = await readFile(paths.page, "utf8");
+  expect(await report(details, paths)).toBe(true);
+  const after = await readFile(paths.page, "utf8");
+  const section = /(?<=pnpm bench: usage -->).*(?=<!-- end of usage)/s;
+  expect(after.match(section)?.[0]).toBe(`\n\n${renderSection(details, "charts/usage.svg")}\n\n`);
+  expect(after.replace(section, "")).toBe(before.replace(section, ""));
+  expect(await readFile(join(dirname(paths.page), "charts/usage.svg"), "utf8")).toContain("Speed");
+  await report(details, paths);
+  expect(await readFile(paths.page, "utf8")).toBe(after);
 });
 
-describe("targets", () => {
-  const data = (figures: Readonly<Record<string, number | null>>) => {
-    const { measurements, ...rest } = collectData(scenario, findings, record);
-    const [subject, place] = ["redlatch · ioredis", "two processes"];
-    const peer = { subject: "b", kind: "peer", place, figures: { p50Ms: 0.1 } } as const;
-    const own = { subject, kind: "redlatch", place, figures } as const;
-    return new Map([["hand-over", { ...rest, scenario: "hand-over", measurements: [peer, own] }]]);
-  };
-  const row = (text: string, what: string) =>
-    text.split("\n").find((line) => line.includes(what) && line.includes("ioredis")) ?? "";
+it.each([
+  {
+    kind: "a quick run",
+    run: { ...disturbed, isQuick: true },
+    file: "quick/usage.md",
+    isDone: true,
+  },
+  {
+    kind: "a run against a commit",
+    run: { ...details, hasEarlierCommit: true },
+    file: "against/usage.md",
+    isDone: true,
+  },
+  { kind: "a disturbed run", run: disturbed, file: "usage.md", isDone: false },
+  {
+    kind: "a scenario without a section",
+    run: { ...details, scenario: "safety" },
+    file: "safety.md",
+    isDone: true,
+  },
+])(
+  "$kind writes its details, and leaves the page and its charts alone",
+  async ({ run, file, isDone }) => {
+    const paths = await createWorkspace();
+    const before = await readFile(paths.page, "utf8");
+    expect(await report(run, paths)).toBe(isDone);
+    expect(await readFile(join(paths.results, file), "utf8")).toContain("Mind the gap.");
+    expect(await readFile(paths.page, "utf8")).toBe(before);
+    expect(existsSync(join(dirname(paths.page), "charts"))).toBe(false);
+  },
+);
 
-  it("targets are met or missed by what was measured", () => {
-    const text = targetsText(data({ p50Ms: 1.2, p90Ms: 3.5 }));
-    expect(row(text, "p50 between two")).toMatch(/<= 1.50 ms \| +1.20 ms \| +met \|/);
-    expect(row(text, "p90 between two")).toMatch(/3.50 ms \| \*\*not met\*\* \|/);
-    expect(text).toContain("2026-01-02 03:04 UTC, commit abc");
-  });
-
-  it("targets are missed if no run got as far as a figure", () => {
-    const text = targetsText(data({ p50Ms: null }));
-    expect(row(text, "p50 between two")).toMatch(/– \| \*\*not met\*\* \|/);
-  });
-
-  it("targets are open if their scenario has not been run", () => {
-    expect(row(targetsText(new Map()), "p50 between two")).toMatch(/– \| not measured \|/);
-  });
+it("the text of a disturbed run says that its figures are not reliable", () => {
+  expect(renderSection(disturbed, "")).toContain("The figures are not reliable");
 });
 
-describe("found measurements", () => {
-  const at = (subject: string, place: string, count: number) =>
-    ({ subject, kind: "peer", place, figures: { count } }) as const;
-  const found = new Found([at("a", "x", 2), at("a", "y", 1), at("b (1 node)", "x", 9)]);
-
-  it("measurements are found by subject and place", () => {
-    expect(found.of("a", "count", "y")).toBe(1);
-    expect(found.of("a", "count")).toBe(2);
-    expect(found.of("a", "nothing")).toBeNaN();
-  });
-
-  it("measurements of peers leave out libraries that lock only one server", () => {
-    expect(found.peers("count", "x")).toEqual([2]);
-  });
-
-  it("measurements are sorted by the number that grows", () => {
-    expect(found.growing("a", "count").map(({ place }) => place)).toEqual(["y", "x"]);
-  });
-});
+it.each(["", "<!-- generated by pnpm bench: usage -->", "<!-- end of usage -->"])(
+  "a page with only “%s” is refused with the markers that it needs",
+  (page) => expect(() => replaceSection(page, "usage", "text")).toThrow("<!-- end of usage -->"),
+);
 
 it.each([
   [12_345.6, "12,346"],
@@ -126,16 +108,19 @@ it.each([
   [Number.NaN, "–"],
 ])("the figure %d is shown as %s", (value, text) => expect(figure(value)).toBe(text));
 
+it("a measured figure keeps three digits", () => expect(rounded(20_415)).toBe("20,400"));
+
 it("a ratio is shown with its sign", () => expect(ratio(1.5)).toBe("1.50x"));
 
-it("a bar chart draws the longest bar at full width and escapes its texts", () => {
-  const bars = [
-    { label: "a & b", value: 2, text: "2 ms", kind: "peer" },
-    { label: "c", value: Number.NaN, text: "hung", kind: "redlatch" },
-  ] as const;
-  const svg = barChart({ name: "x", title: "<x>", bars });
+it("a count of one has its noun in the singular", () => {
+  expect([1, 5].map((count) => counted(count, "server"))).toEqual(["1 server", "5 servers"]);
+});
+
+it("a bar chart draws the bars of all groups to one scale, and escapes its texts", () => {
+  const group = (value: number) =>
+    ({ title: "a & b", bars: [{ label: "c", value, text: "", kind: "peer" }] }) as const;
+  const svg = barChart({ title: "<x>", subtitle: "", groups: [2, 1, Number.NaN].map(group) });
   expect(svg).toContain("a &#38; b");
   expect(svg).toContain("&#60;x&#62;");
-  expect(svg).toContain('width="380.0"');
-  expect(svg).toContain('width="0.0"');
+  expect(svg.match(/(?<=class="other".*width=")[\d.]+/g)).toEqual(["352.0", "176.0", "0.0"]);
 });

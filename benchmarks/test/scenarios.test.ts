@@ -1,50 +1,50 @@
-import { describe, expect, it } from "vitest";
-import { barChart } from "../src/report/bar-chart.ts";
-import { Found } from "../src/report/found.ts";
-import type { Bench, Measurement } from "../src/scenario.ts";
-import { scenarios } from "../src/scenarios/index.ts";
-import { targets } from "../src/targets.ts";
-import { tiny } from "./tiny.ts";
+import { readFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { expect, it } from "vitest";
+import { main } from "../src/main.ts";
+import type { Details } from "../src/report/details.ts";
+import { updatePage } from "../src/report/page.ts";
+import { otherScenarios, pageScenarios } from "../src/scenarios/index.ts";
+import { createWorkspace } from "./workspace.ts";
 
-const bench: Bench = {
-  sizes: tiny,
-  strays: { blame: () => {}, take: () => [] },
-  say: () => {},
-};
-
-const measured = new Map<string, readonly Measurement[]>();
-
-describe.each(scenarios)("$name", (scenario) => {
-  it("the scenario produces tables without gaps, and pictures", { timeout: 180_000 }, async () => {
-    const { tables, charts, notes, measurements } = await scenario.run(bench);
-    measured.set(scenario.name, measurements);
-    expect(notes.length).toBeGreaterThan(0);
-    expect(tables.length).toBeGreaterThan(0);
-    for (const { title, columns, rows } of tables) {
-      expect(rows.length, title).toBeGreaterThan(0);
-      for (const row of rows) {
-        expect(row, title).toHaveLength(columns.length);
-        // The others may fail, which is a result.
-        if (row[0]?.startsWith("redlatch")) expect(row[1], title).not.toMatch(/^–$|none/);
-      }
-    }
-    for (const chart of charts) {
-      expect(chart.bars.length, chart.name).toBeGreaterThan(0);
-      expect(barChart(chart)).not.toMatch(/NaN|undefined/);
-    }
-  });
-});
-
-describe("every target", () => {
-  // The tiny run hangs one server only, and is over before any lease is extended.
-  const readable = targets.filter(({ what }) => !/^2 of 5|^commands\/s per lease/.test(what));
-
-  it.each(readable)(
-    "every target is read from a scenario's figures: $scenario, $what, $subject",
-    (target) => {
-      const measurements = measured.get(target.scenario);
-      expect(measurements, "the scenario has to run before this test").toBeDefined();
-      expect(target.value(new Found(measurements ?? []))).not.toBeNaN();
-    },
+/** Runs a scenario on real servers, and checks that it fills its tables but leaves the page alone. */
+async function runQuickly(name: string): Promise<{ details: Details; page: string }> {
+  const paths = await createWorkspace();
+  const before = await readFile(paths.page, "utf8");
+  expect(await main(["--quick", "--only", name], paths)).toBe(0);
+  expect(await readFile(paths.page, "utf8")).toBe(before);
+  const path = join(paths.results, "quick", name);
+  expect(await readFile(`${path}.md`, "utf8")).not.toMatch(
+    /NaN|undefined|\b(?<![.,])1 (nodes|servers|rounds|tasks)/,
   );
+  const details: Details = JSON.parse(await readFile(`${path}.json`, "utf8"));
+  expect(details.tables).not.toEqual([]);
+  for (const { title, columns, rows } of details.tables) {
+    expect(rows, title).not.toEqual([]);
+    for (const row of rows) expect(row, title).toHaveLength(columns.length);
+  }
+  return { details, page: paths.page };
+}
+
+it.each(pageScenarios)(
+  "a quick run of $name gives details that fill its section of the page",
+  async ({ name }) => {
+    const { details, page } = await runQuickly(name);
+    for (const { rows } of details.tables) {
+      expect(rows[0]?.[0]).toBe("Redlatch");
+      // The others may fail, which is a result.
+      expect(rows[0]?.join()).not.toMatch(/–|failed/);
+    }
+    await updatePage(page, details);
+    const [, section = ""] = (await readFile(page, "utf8")).split(`pnpm bench: ${name} -->`);
+    expect(section.split("<!--")[0]).toMatch(/with `--quick`.*\| Redlatch .*Measured by/s);
+    if (!details.chart) return;
+    const chart = await readFile(join(dirname(page), "charts", `${name}.svg`), "utf8");
+    expect(chart).toContain('class="redlatch"');
+    expect(chart).not.toMatch(/NaN|undefined/);
+  },
+);
+
+it.each(otherScenarios)("a quick run of $name fills its tables", async ({ name }) => {
+  await runQuickly(name);
 });

@@ -1,8 +1,8 @@
+import { readFileSync } from "node:fs";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NO_ANSWER, within } from "../src/measure/limit.ts";
-import { serversFor } from "../src/subject.ts";
-import { dropIns, localQueue, rawBounded, rawWoken, subjects } from "../src/subjects/index.ts";
+import { subjects } from "../src/subjects/index.ts";
 
 const HELD_MS = 150;
 /** A machine that is busy lets a process stand still for seconds. */
@@ -14,13 +14,15 @@ beforeAll(async () => {
 });
 afterAll(() => pool.stop());
 
-describe.each([localQueue, rawBounded, rawWoken, ...dropIns, ...subjects])("$name", (subject) => {
+describe.concurrent.each(subjects)("$name", (subject) => {
   const open = () => {
-    const urls = serversFor(subject, pool.servers).map(({ url }) => url);
+    const urls = pool.servers.slice(0, subject.maxNodes).map(({ url }) => url);
     return subject.open(urls, { ttlMs: 60_000, waitMs: LIMIT_MS, pollMs: 20 });
   };
 
-  it("the second client gets the lock only after the first one has released it", async () => {
+  it("the second client gets the lock only after the first one has released it", async ({
+    expect,
+  }) => {
     const locker = await open();
     try {
       const key = `exclusion:${subject.name}`;
@@ -36,10 +38,7 @@ describe.each([localQueue, rawBounded, rawWoken, ...dropIns, ...subjects])("$nam
     }
   });
 
-  // The local queue has no connections.
-  if (subject === localQueue) return;
-
-  it("clients on other connections are excluded", async () => {
+  it("clients on other connections are excluded", async ({ expect }) => {
     const [one, other] = [await open(), await open()];
     try {
       const key = `connections:${subject.name}`;
@@ -52,4 +51,13 @@ describe.each([localQueue, rawBounded, rawWoken, ...dropIns, ...subjects])("$nam
       await Promise.all([one.close(), other.close()]);
     }
   });
+});
+
+it("the names of other libraries contain the versions that are installed", () => {
+  const manifest = readFileSync(new URL("../package.json", import.meta.url), "utf8");
+  const pinned = Object.entries<string>(JSON.parse(manifest).dependencies).map(([name, version]) =>
+    version.startsWith("npm:") ? version.slice(4).replace("@", " ") : `${name} ${version}`,
+  );
+  for (const { name } of subjects.filter(({ kind }) => kind === "peer"))
+    expect(pinned).toContain(name.replace(" on node-redis", ""));
 });

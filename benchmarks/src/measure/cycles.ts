@@ -1,6 +1,7 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Locker } from "../subject.ts";
 import { NO_ANSWER, within } from "./limit.ts";
+import { median } from "./statistics.ts";
 
 export interface CycleWish {
   /** Each task has its own key, which begins with this. */
@@ -13,8 +14,8 @@ export interface CycleWish {
 }
 
 export interface CycleSlice {
-  /** The duration of each acquisition with its release. */
-  readonly latenciesMs: readonly number[];
+  /** The median duration of an acquisition with its release. */
+  readonly medianMs: number;
   readonly perSecond: number;
   /** User and system time of this process. */
   readonly cpuMsPerCycle: number;
@@ -57,7 +58,7 @@ export async function runCycles(locker: Locker, wish: CycleWish): Promise<CycleS
   const { user, system } = process.cpuUsage(cpu);
   const elapsedMs = ended === NO_ANSWER ? wish.durationMs : performance.now() - startMs;
   return {
-    latenciesMs,
+    medianMs: median(latenciesMs),
     perSecond: (latenciesMs.length / elapsedMs) * 1_000,
     cpuMsPerCycle: (user + system) / 1_000 / latenciesMs.length,
     failed,

@@ -9,11 +9,3 @@ export const median = (values: readonly number[]): number => percentile(values, 
 
 export const sum = (values: readonly number[]): number =>
   values.reduce((total, value) => total + value, 0);
-
-/** Returns the slope of the best straight line (least squares). NaN for fewer than two points. */
-export function fitSlope(points: readonly (readonly [x: number, y: number])[]): number {
-  const meanX = sum(points.map(([x]) => x)) / points.length;
-  const meanY = sum(points.map(([, y]) => y)) / points.length;
-  const products = points.map(([x, y]) => (x - meanX) * (y - meanY));
-  return sum(products) / sum(points.map(([x]) => (x - meanX) ** 2));
-}

@@ -1,35 +1,20 @@
 import type { RealServer } from "@redlatch/test-servers";
 import { sum } from "./statistics.ts";
 
-export interface Traffic {
-  /** The number of commands that the servers have received, without those inside scripts. */
-  readonly commands: number;
-  /** The number of bytes sent to the servers. */
-  readonly bytesIn: number;
-  /** The number of bytes sent by the servers. */
-  readonly bytesOut: number;
-}
-
 /** Commands of the measurement itself. */
 const OWN = ["config|resetstat", "info"];
+/** Commands that Redlatch's scripts call inside the server, and that are not sent over the network. */
+const INNER = ["get", "pttl", "set", "del", "pexpire", "publish", "time"];
 
 /** Sets the counters to zero. */
 export async function resetTraffic(servers: readonly RealServer[]): Promise<void> {
   await Promise.all(servers.map((server) => patiently(server, "CONFIG", "RESETSTAT")));
 }
 
-/** Measures the traffic since the reset. `innerCommands` are commands that only scripts have called. */
-export async function measureTraffic(
-  servers: readonly RealServer[],
-  innerCommands: readonly string[],
-): Promise<Traffic> {
+/** Counts the commands that the servers have received from Redlatch since the reset. */
+export async function countCommands(servers: readonly RealServer[]): Promise<number> {
   const infos = await Promise.all(servers.map((server) => patiently(server, "INFO", "all")));
-  const all = infos.map((info) => trafficIn(String(info), [...OWN, ...innerCommands]));
-  return {
-    commands: sum(all.map(({ commands }) => commands)),
-    bytesIn: sum(all.map(({ bytesIn }) => bytesIn)),
-    bytesOut: sum(all.map(({ bytesOut }) => bytesOut)),
-  };
+  return sum(infos.map((info) => countCommandsIn(String(info))));
 }
 
 const ATTEMPTS = 5;
@@ -45,15 +30,10 @@ async function patiently(server: RealServer, ...command: [string, string]): Prom
   }
 }
 
-/** Reads the traffic from the text of INFO. */
-export function trafficIn(info: string, notOnWire: readonly string[]): Traffic {
+/** Reads the number of commands on the wire from the text of INFO. */
+export function countCommandsIn(info: string): number {
   const calls = [...info.matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)]
-    .filter(([, name = ""]) => !notOnWire.includes(name))
+    .filter(([, name = ""]) => !OWN.includes(name) && !INNER.includes(name))
     .map(([, , count]) => Number(count));
-  const field = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, "m").exec(info)?.[1] ?? 0);
-  return {
-    commands: sum(calls),
-    bytesIn: field("total_net_input_bytes"),
-    bytesOut: field("total_net_output_bytes"),
-  };
+  return sum(calls);
 }

@@ -1,57 +1,60 @@
 import type { Bar, Chart } from "../scenario.ts";
 
-const ROW_HEIGHT = 24;
-const TOP = 44;
-const LABELS_WIDTH = 360;
-const BARS_WIDTH = 380;
-const TEXT_WIDTH = 190;
-const WIDTH = LABELS_WIDTH + BARS_WIDTH + TEXT_WIDTH;
-const COLOURS = { redlatch: "#c2410c", peer: "#64748b", raw: "#94a3b8", local: "#cbd5e1" } as const;
-const LEGEND = {
-  redlatch: "Redlatch",
-  peer: "other libraries",
-  raw: "commands without a library",
-  local: "without Redis",
-} as const;
-const LEGEND_HEIGHT = 36;
-const ENTRY_WIDTH = 210;
+/** Narrow enough to be read on a phone. That is also why the labels stand above the bars. */
+const WIDTH = 380;
+const MARGIN = 14;
+const BARS_WIDTH = WIDTH - 2 * MARGIN;
+const HEAD_HEIGHT = 50;
+const GROUP_HEAD_HEIGHT = 34;
+const ROW_HEIGHT = 32;
 
-/** Draws horizontal bars. One without a value only shows its text. */
-export function barChart({ title, bars }: Chart): string {
-  const height = TOP + bars.length * ROW_HEIGHT + LEGEND_HEIGHT;
-  const longest = Math.max(...bars.map(({ value }) => (Number.isFinite(value) ? value : 0)), 1e-9);
+/** The chart has its own background, so it stays legible on a page whose colours differ from the system's. */
+const STYLE = `
+.back { fill: #ffffff } text { fill: #1e293b } .track { fill: #e8ecf1 } .other { fill: #64748b } .redlatch { fill: #c2410c }
+@media (prefers-color-scheme: dark) {
+.back { fill: #1b1b1f } text { fill: #e2e8f0 } .track { fill: #30333b } .other { fill: #94a3b8 } .redlatch { fill: #fb923c }
+}
+`;
+
+/** Draws groups of horizontal bars as SVG. */
+export function barChart({ title, subtitle, groups }: Chart): string {
+  const values = groups.flatMap(({ bars }) => bars.map(({ value }) => value));
+  const largest = Math.max(...values.filter(Number.isFinite), Number.MIN_VALUE);
+  const lines: string[] = [];
+  let y = HEAD_HEIGHT;
+  for (const group of groups) {
+    lines.push(
+      `<text x="${MARGIN}" y="${y + 26}" font-weight="bold">${escaped(group.title)}</text>`,
+    );
+    y += GROUP_HEAD_HEIGHT;
+    for (const bar of group.bars) {
+      lines.push(...drawBar(bar, y, largest));
+      y += ROW_HEIGHT;
+    }
+  }
+  const height = y + MARGIN;
   return [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="sans-serif" font-size="12" role="img" aria-label="${escaped(title)}">`,
-    `<rect width="${WIDTH}" height="${height}" fill="#ffffff"/>`,
-    `<text x="12" y="26" font-size="15" font-weight="bold" fill="#0f172a">${escaped(title)}</text>`,
-    ...bars.map((bar, index) => row(bar, TOP + index * ROW_HEIGHT, longest)),
-    ...legend(bars, height - LEGEND_HEIGHT / 2),
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${WIDTH}" height="${height}" viewBox="0 0 ${WIDTH} ${height}" font-family="sans-serif" font-size="13" role="img">`,
+    `<title>${escaped(title)}</title>`,
+    `<style>${STYLE}</style>`,
+    `<rect class="back" width="${WIDTH}" height="${height}"/>`,
+    `<text x="${MARGIN}" y="26" font-size="14" font-weight="bold">${escaped(title)}</text>`,
+    `<text x="${MARGIN}" y="45">${escaped(subtitle)}</text>`,
+    ...lines,
     "</svg>",
     "",
   ].join("\n");
 }
 
-/** Explains the colours if there are several. */
-function legend(bars: readonly Bar[], y: number): readonly string[] {
-  const kinds = [...new Set(bars.map(({ kind }) => kind))];
-  if (kinds.length < 2) return [];
-  return kinds.flatMap((kind, index) => {
-    const x = 12 + index * ENTRY_WIDTH;
-    return [
-      `<rect x="${x}" y="${y}" width="12" height="12" fill="${COLOURS[kind]}"/>`,
-      `<text x="${x + 18}" y="${y + 10}" fill="#334155">${LEGEND[kind]}</text>`,
-    ];
-  });
-}
-
-function row({ label, value, text, kind }: Bar, y: number, longest: number): string {
-  const width = Number.isFinite(value) ? Math.max(1, (value / longest) * BARS_WIDTH) : 0;
-  const middle = y + ROW_HEIGHT / 2 + 4;
+function drawBar({ label, value, text, kind }: Bar, y: number, largest: number): string[] {
+  const width = Number.isFinite(value) ? (value / largest) * BARS_WIDTH : 0;
+  const place = `x="${MARGIN}" y="${y + 18}" height="8"`;
   return [
-    `<text x="${LABELS_WIDTH - 8}" y="${middle}" text-anchor="end" fill="#0f172a">${escaped(label)}</text>`,
-    `<rect x="${LABELS_WIDTH}" y="${y + 3}" width="${width.toFixed(1)}" height="${ROW_HEIGHT - 6}" fill="${COLOURS[kind]}"/>`,
-    `<text x="${(LABELS_WIDTH + width + 6).toFixed(1)}" y="${middle}" fill="#334155">${escaped(text)}</text>`,
-  ].join("\n");
+    `<text x="${MARGIN}" y="${y + 13}">${escaped(label)}</text>`,
+    `<text x="${WIDTH - MARGIN}" y="${y + 13}" text-anchor="end">${escaped(text)}</text>`,
+    `<rect class="track" ${place} width="${BARS_WIDTH}"/>`,
+    `<rect class="${kind === "redlatch" ? kind : "other"}" ${place} width="${width.toFixed(1)}"/>`,
+  ];
 }
 
 const escaped = (text: string): string =>

@@ -11,3 +11,13 @@ export function figure(value: number): string {
 
 export const ratio = (value: number): string =>
   Number.isFinite(value) ? `${value.toFixed(2)}x` : "–";
+
+export const percent = (share: number): string =>
+  Number.isFinite(share) ? `${(share * 100).toFixed(0)} %` : "–";
+
+/** Returns "1 server" or "5 servers". */
+export const counted = (count: number, noun: string, plural = `${noun}s`): string =>
+  `${figure(count)} ${count === 1 ? noun : plural}`;
+
+/** Rounds a measured figure to three significant digits, because further ones are noise. */
+export const rounded = (value: number): string => figure(Number(value.toPrecision(3)));

@@ -1,34 +1,39 @@
 import { execFileSync } from "node:child_process";
-import { cpus, loadavg, release, totalmem } from "node:os";
+import { createRequire } from "node:module";
+import { cpus, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { requireProgram } from "@redlatch/test-servers";
 
-/** Where and when a run was made. */
+/** Where, when and with which programs a scenario was run. */
 export interface RunRecord {
   readonly machine: string;
-  readonly node: string;
-  readonly server: string;
+  readonly programs: readonly string[];
   readonly commit: string;
-  readonly startedAt: Date;
-  /** The average number of processes that wanted to run in the last minute. */
-  readonly loadBefore: number;
+  /** In ISO format. */
+  readonly startedAt: string;
 }
 
 export function startRecord(): RunRecord {
   const [cpu] = cpus();
   const memory = `${Math.round(totalmem() / 2 ** 30)} GiB`;
   return {
-    machine: `${cpus().length} × ${cpu?.model.trim()}, ${memory}, ${process.platform} ${release()}`,
-    node: process.version,
-    server: serverVersion(),
+    machine: `${cpus().length} × ${cpu?.model.trim()}, ${memory}, ${process.platform}`,
+    programs: [
+      `Node ${process.versions.node}`,
+      serverVersion(),
+      `ioredis ${readVersion("ioredis")}`,
+      `node-redis ${readVersion("redis")}`,
+    ],
     commit: commitOfCheckout(),
-    startedAt: new Date(),
-    loadBefore: loadavg()[0] as number,
+    startedAt: new Date().toISOString(),
   };
 }
 
+const readVersion = (name: string): string =>
+  createRequire(import.meta.url)(`${name}/package.json`).version;
+
 function serverVersion(): string {
-  if (process.env["REDLATCH_SERVERS"] === "containers") return "in containers";
+  if (process.env["REDLATCH_SERVERS"] === "containers") return "servers in containers";
   const binary = requireProgram("redis-server");
   const words = execFileSync(binary, ["--version"], { encoding: "utf8" }).split(" ");
   return `${words[0]} ${words.find((word) => word.startsWith("v="))?.slice(2) ?? ""}`;
@@ -42,9 +47,9 @@ function commitOfCheckout(): string {
       stdio: ["ignore", "pipe", "ignore"],
     }).trim();
   try {
-    // The result files of this run do not count as changes.
-    const changes = git("status", "--porcelain", "--", ":/", ":(exclude,top)benchmarks/results");
-    return git("rev-parse", "--short", "HEAD") + (changes ? ", with changes" : "");
+    // Only code counts, because the run itself changes the documentation.
+    const changes = git("status", "--porcelain", "--", ":/packages", ":/benchmarks");
+    return git("rev-parse", "--short", "HEAD") + (changes ? " with changes" : "");
   } catch {
     return "not in git";
   }

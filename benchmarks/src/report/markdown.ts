@@ -1,77 +1,58 @@
-import { percentile } from "../measure/statistics.ts";
-import type { Findings, Scenario, Table } from "../scenario.ts";
-import type { RunRecord } from "./machine.ts";
+import type { Table } from "../scenario.ts";
+import type { Details } from "./details.ts";
+import { percent } from "./figures.ts";
 
-/** Returns the path of a chart's picture, relative to the text. */
-export const chartLink = (scenario: Scenario, chart: string): string =>
-  `${scenario.name}-${chart}.svg`;
+const LINE_WIDTH = 120;
 
-export interface FinishedRun extends RunRecord {
-  /** How much of one core other programs used, for each sample. */
-  readonly otherPrograms: readonly number[];
-  readonly seconds: number;
-  readonly isQuick: boolean;
+/** Creates the text of a scenario: its chart, its tables, its method and the conditions of the run. */
+export function renderSection(details: Details, chartPath: string): string {
+  const { chart, tables, notes } = details;
+  return [
+    ...(details.isQuick
+      ? ["**This was a run with `--quick`. The figures are not reliable.**"]
+      : []),
+    ...(details.counts.unreliable > 0
+      ? ["**Other programs disturbed this run. The figures are not reliable.**"]
+      : []),
+    ...(chart ? [`![${chart.title}. The tables below have the figures.](${chartPath})`] : []),
+    ...tables.map(renderTable),
+    ...[...notes, describeRun(details)].map(wrap),
+  ].join("\n\n");
 }
 
-/** Creates the text of a scenario's results. */
-export function renderMarkdown(
-  scenario: Scenario,
-  findings: Findings,
-  record: FinishedRun,
-): string {
-  const { machine, node, server, commit, startedAt, loadBefore, otherPrograms, seconds } = record;
-  return `${[
-    `# ${scenario.title}`,
-    ...(record.isQuick ? [QUICK] : []),
-    [
-      `- machine: ${machine}`,
-      `- Node ${node}, ${server}; client and servers on the same machine, over loopback`,
-      `- ${startedAt.toISOString().slice(0, 16).replace("T", " ")} UTC, commit ${commit}, ${seconds.toFixed(0)} s`,
-      `- load of the machine before the start: ${loadBefore.toFixed(1)}; ${othersText(otherPrograms)}`,
-    ].join("\n"),
-    ...(isBusy(otherPrograms) ? [BUSY] : []),
-    ...findings.notes,
-    ...findings.charts.map(({ name, title }) => `![${title}](${chartLink(scenario, name)})`),
-    ...findings.tables.map((table) => tableText(table)),
-  ].join("\n\n")}\n`;
+function describeRun(details: Details): string {
+  const { scenario, startedAt, commit, machine, programs, counts, otherPrograms } = details;
+  const day = new Date(startedAt).toLocaleDateString("en-GB", {
+    dateStyle: "long",
+    timeZone: "UTC",
+  });
+  const run = `Measured by \`pnpm bench --only ${scenario}\` on ${day}, at commit ${commit}: ${machine}, ${programs.join(", ")}.`;
+  if (counts.planned === 0) return run;
+  return `${run} Other programs used ${percent(otherPrograms)} of one core, and ${counts.repeated} of ${counts.planned} trials were repeated.`;
 }
 
-export const QUICK =
-  "A run with `--quick`, which shows that it works. The figures are not reliable.";
-const BUSY = "**The machine was busy: counts and outcomes are right, but times are not reliable.**";
-/** The median share of one core above which the machine counts as busy. */
-const BUSY_SHARE = 0.25;
-
-/** Returns whether other programs used so much CPU time that the measured times are unreliable. */
-export const isBusy = (shares: readonly number[]): boolean => percentile(shares, 0.5) > BUSY_SHARE;
-
-function othersText(shares: readonly number[]): string {
-  if (shares.length === 0) return "the use by other programs is unknown";
-  const percent = (part: number) => `${(percentile(shares, part) * 100).toFixed(0)} %`;
-  return `other programs used ${percent(0.5)} of one core meanwhile (median of 5 s samples), ${percent(1)} at most`;
-}
-
-/** Creates a table with its title, and an optional line of text between them. */
-export function tableText({ title, columns, rows }: Table, text?: string): string {
-  const all = [columns, ...rows];
+function renderTable({ title, columns, rows }: Table): string {
   const widths = columns.map((_, column) =>
-    Math.max(3, ...all.map((row) => (row[column] ?? "").length)),
+    Math.max(3, ...[columns, ...rows].map((row) => (row[column] ?? "").length)),
   );
   const line = (row: readonly string[]) =>
     `| ${widths.map((width, column) => pad(row[column] ?? "", width, column)).join(" | ")} |`;
   const rule = widths.map((width, column) =>
     column === 0 ? "-".repeat(width) : `${"-".repeat(width - 1)}:`,
   );
-  const above = text === undefined ? [] : [text, ""];
-  return [
-    `## ${title}`,
-    "",
-    ...above,
-    line(columns),
-    `| ${rule.join(" | ")} |`,
-    ...rows.map(line),
-  ].join("\n");
+  return [`**${title}**`, "", line(columns), line(rule), ...rows.map(line)].join("\n");
 }
 
 const pad = (text: string, width: number, column: number): string =>
   column === 0 ? text.padEnd(width) : text.padStart(width);
+
+/** Breaks a paragraph into lines, but not inside of code. */
+function wrap(paragraph: string): string {
+  const lines: string[] = [];
+  for (const word of paragraph.match(/(?:`[^`]*`|\S)+/g) ?? []) {
+    const last = lines.at(-1);
+    if (last === undefined || last.length + 1 + word.length > LINE_WIDTH) lines.push(word);
+    else lines[lines.length - 1] = `${last} ${word}`;
+  }
+  return lines.join("\n");
+}

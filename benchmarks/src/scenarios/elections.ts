@@ -3,17 +3,13 @@ import { Election, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { type RealServer, startServers } from "@redlatch/test-servers";
 import { sum } from "../measure/statistics.ts";
-import { measureTraffic, resetTraffic } from "../measure/wire-meter.ts";
+import { countCommands, resetTraffic } from "../measure/wire-meter.ts";
 import { figure } from "../report/figures.ts";
 import type { Scenario } from "../scenario.ts";
+import type { Sizes } from "../sizes.ts";
 import { connectIoredis } from "../subjects/connections.ts";
-import { redlatchOnIoredis } from "../subjects/redlatch.ts";
 
 const NODES = 5;
-/** After this time, elections that begin or end together have settled. */
-const SETTLE_MS = 3_000;
-/** The script for fencing also asks for the time. */
-const INNER_COMMANDS = [...redlatchOnIoredis.innerCommands, "time"];
 
 /** What many elections cost while nothing changes. */
 interface Cost {
@@ -29,15 +25,15 @@ interface Cost {
 export const elections: Scenario = {
   name: "elections",
   title: "Leadership of many shards on one Redlock",
-  secondsFor: ({ elections: { shards, holdMs } }) =>
-    1 + shards.length * 2 * ((holdMs + SETTLE_MS) / 1_000) + sum(shards) * 0.004,
+  secondsFor: ({ elections: { shards, holdMs, settleMs } }) =>
+    1 + shards.length * 2 * ((holdMs + settleMs) / 1_000) + sum(shards) * 0.004,
   async run({ sizes, say }) {
     const { shards: counts, holdMs } = sizes.elections;
     await using pool = await startServers(NODES);
     const costs: Cost[] = [];
     for (const count of counts) {
       say(`${count} shards`);
-      costs.push(...(await lead(pool.servers, count, holdMs)));
+      costs.push(...(await lead(pool.servers, count, sizes.elections)));
     }
     return {
       notes: [
@@ -67,13 +63,6 @@ export const elections: Scenario = {
           ]),
         },
       ],
-      measurements: costs.map(({ hasStandby, ...figures }) => ({
-        subject: redlatchOnIoredis.name,
-        kind: redlatchOnIoredis.kind,
-        place: `${figures.shards} shards${hasStandby ? " with a standby" : ""}`,
-        figures,
-      })),
-      charts: [],
     };
   },
 };
@@ -81,13 +70,13 @@ export const elections: Scenario = {
 async function lead(
   servers: readonly RealServer[],
   shards: number,
-  holdMs: number,
+  times: Sizes["elections"],
 ): Promise<readonly Cost[]> {
   const leaders = await Candidates.start(servers, shards);
   await leaders.areAllElected();
-  const alone = await measureCost(servers, holdMs);
+  const alone = await measureCost(servers, times);
   const standbys = await Candidates.start(servers, shards);
-  const both = await measureCost(servers, holdMs);
+  const both = await measureCost(servers, times);
   const { deposed } = leaders;
   await standbys.stop();
   await leaders.stop();
@@ -97,15 +86,18 @@ async function lead(
   ];
 }
 
-async function measureCost(servers: readonly RealServer[], holdMs: number) {
-  await sleep(SETTLE_MS);
+async function measureCost(
+  servers: readonly RealServer[],
+  { holdMs, settleMs }: Sizes["elections"],
+) {
+  await sleep(settleMs);
   await resetTraffic(servers);
   const cpu = process.cpuUsage();
   const startMs = performance.now();
   await sleep(holdMs);
   const elapsedMs = performance.now() - startMs;
   const { user, system } = process.cpuUsage(cpu);
-  const { commands } = await measureTraffic(servers, INNER_COMMANDS);
+  const commands = await countCommands(servers);
   return {
     commandsPerSecond: (commands / elapsedMs) * 1_000,
     cpuShare: (user + system) / 1_000 / elapsedMs,

@@ -1,204 +1,140 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { randomUUID } from "node:crypto";
 import { type RealServer, startServers } from "@redlatch/test-servers";
-import { type CycleSlice, runCycles } from "../measure/cycles.ts";
+import type { CycleSlice } from "../measure/cycles.ts";
 import { NO_ANSWER, within } from "../measure/limit.ts";
-import { percentile } from "../measure/statistics.ts";
-import { figure, ratio } from "../report/figures.ts";
-import type { Bench, Measurement, Scenario, Table } from "../scenario.ts";
-import type { Locker, Subject } from "../subject.ts";
-import { baselines, peers, redlatch } from "../subjects/index.ts";
+import { median } from "../measure/statistics.ts";
+import { counted, rounded } from "../report/figures.ts";
+import type { Bench, Scenario } from "../scenario.ts";
+import { type Locker, type Subject, selectForServers } from "../subject.ts";
+import { libraries } from "../subjects/index.ts";
+import { startCrew, type Worker } from "../workers/worker-pool.ts";
 
-const NODES = 5;
-/** Longer than a trial, so that keys which are left afterwards were never released. */
-const TTL_MS = 120_000;
-const GRACE_MS = 1_000;
-const SUBJECTS = [...redlatch, ...baselines, ...peers].filter(({ maxNodes }) => maxNodes >= NODES);
+const SERVERS = 5;
+const MAJORITY = 3;
+/** Longer than any trial. */
+const TERMS = { ttlMs: 120_000 };
+const GRACE_MS = 100;
+const SUBJECTS = selectForServers(libraries, SERVERS);
 
-const FAULTS = {
-  hung: {
-    begin: (server: RealServer) => server.hang(),
-    end: (server: RealServer) => server.resume(),
-  },
-  killed: {
-    begin: (server: RealServer) => server.kill(),
-    end: (server: RealServer) => server.restart(),
-  },
-} as const;
-
-interface Contestant {
-  readonly subject: Subject;
-  readonly locker: Locker;
+interface Trial {
   readonly healthy: CycleSlice;
-}
-
-/** The result of a fault. */
-interface Outcome {
-  readonly table: Table;
-  readonly measurements: readonly Measurement[];
-}
-
-interface FirstAnswer {
-  readonly isGranted: boolean;
-  /** NaN if there was no answer in time. */
-  readonly tookMs: number;
-  readonly text: string;
+  readonly hung: CycleSlice;
 }
 
 export const faults: Scenario = {
   name: "faults",
-  title: "Broken servers",
-  secondsFor: ({ faults: { broken, sliceMs, limitMs, undoMs } }) =>
-    2 * broken.length * (1 + (limitMs + undoMs + 2 * SUBJECTS.length * sliceMs) / 1_000),
+  title: "Servers that hang",
+  secondsFor: ({ faults: { maxProcesses, rounds, warmUpMs, sliceMs, limitMs } }) =>
+    Math.min(maxProcesses, SUBJECTS.length) * 0.5 +
+    (limitMs + SUBJECTS.length * rounds * (warmUpMs + 2 * sliceMs + GRACE_MS)) / 1_000,
   async run(bench) {
-    const { broken: counts, sliceMs, limitMs, undoMs } = bench.sizes.faults;
-    const outcomes: Outcome[] = [];
-    for (const fault of ["hung", "killed"] as const) {
-      for (const broken of counts) outcomes.push(await tryOut(bench, fault, broken));
-    }
+    const { rounds, sliceMs, limitMs } = bench.sizes.faults;
+    bench.say("locks per second");
+    const trials = await measureSpeeds(bench);
+    bench.say("first calls");
+    // Both mostly wait, so they can run at the same time.
+    const [oneHung, majorityHung] = await Promise.all([
+      describeFirstCalls(1, limitMs),
+      describeFirstCalls(MAJORITY, limitMs),
+    ]);
+    const describeSpeed = (subject: Subject, state: keyof Trial): string =>
+      rounded(median(trials.get(subject)?.map((trial) => trial[state].perSecond) ?? []));
     return {
-      notes: [
-        `${NODES} nodes, the libraries' default options. Hung servers keep their ` +
-          "connections and answer nothing (SIGSTOP). Killed ones refuse connections " +
-          "(SIGKILL). First answer: all subjects acquire and release for the first time " +
-          `after the fault, at the same time, and have ${limitMs / 1_000} s for it. Those ` +
-          `that succeed then run cycles for ${sliceMs} ms, one at a time, as before the ` +
-          "fault.",
-        `${undoMs / 1_000} s after the servers are back, the keys that are left on all of ` +
-          "them are counted. Each keeps its resource locked for the rest of its TTL. (A " +
-          "killed server restarts without keys.)",
+      tables: [
+        {
+          title: counted(SERVERS, "server"),
+          columns: [
+            "library",
+            "locks per second, all answer",
+            "locks per second, 1 hangs",
+            "first call, 1 hangs",
+            `first call, ${MAJORITY} hang`,
+          ],
+          rows: SUBJECTS.map((subject, index) => [
+            subject.name,
+            describeSpeed(subject, "healthy"),
+            describeSpeed(subject, "hung"),
+            oneHung[index] ?? "",
+            majorityHung[index] ?? "",
+          ]),
+        },
       ],
-      tables: outcomes.map(({ table }) => table),
-      measurements: outcomes.flatMap(({ measurements }) => measurements),
-      charts: [],
+      notes: [
+        "A server that hangs keeps its connections and answers nothing (SIGSTOP). One task acquires and releases a " +
+          `free lock on loopback, for ${sliceMs / 1_000} s before the server stops and for ${sliceMs / 1_000} s ` +
+          `right after. The figures are medians of ${counted(rounds, "round")}. The first call after the stop is ` +
+          "measured once, in a separate trial. Libraries and drivers have their default timeouts and retries.",
+      ],
+      trials: Object.fromEntries([...trials].map(([{ name }, own]) => [name, own])),
     };
   },
 };
 
-async function tryOut(bench: Bench, fault: keyof typeof FAULTS, broken: number): Promise<Outcome> {
-  const { sliceMs, limitMs, undoMs } = bench.sizes.faults;
-  const title = `${broken} of ${NODES} ${fault}`;
-  bench.say(title);
-  await using pool = await startServers(NODES);
-  const contestants = await enter(bench, pool.servers);
-  const targets = pool.servers.slice(0, broken);
-  await Promise.all(targets.map(FAULTS[fault].begin));
-  bench.strays.blame(`somebody with ${title}`);
-  const firsts = await Promise.all(
-    contestants.map((contestant) => firstAnswer(contestant, limitMs)),
-  );
-  const after: (CycleSlice | undefined)[] = [];
-  for (const [index, { subject, locker }] of contestants.entries()) {
-    bench.strays.blame(subject.name);
-    after.push(
-      firsts[index]?.isGranted ? await runSubjectCycles(subject, locker, sliceMs) : undefined,
-    );
-  }
-  await Promise.all(targets.map(FAULTS[fault].end));
-  await sleep(undoMs);
-  const keys = await listKeys(pool.servers);
-  for (const { locker } of contestants) await locker.close();
-  const p50 = (slice?: CycleSlice) => percentile(slice?.latenciesMs ?? [], 0.5);
-  const keysLeftBy = (subject: Subject) =>
-    keys.filter((key) => key.includes(keyPrefix(subject))).length;
-  const measurements = contestants.map(({ subject, healthy }, index) => ({
-    subject: subject.name,
-    kind: subject.kind,
-    place: title,
-    figures: {
-      firstAnswerMs: firsts[index]?.tookMs ?? Number.NaN,
-      granted: firsts[index]?.isGranted ? 1 : 0,
-      p50BeforeMs: p50(healthy),
-      p50AfterMs: p50(after[index]),
-      p50AfterToBefore: p50(after[index]) / p50(healthy),
-      keysLeft: keysLeftBy(subject),
-    },
-  }));
-  const table = {
-    title,
-    columns: [
-      "subject",
-      "first answer",
-      "p50 ms before",
-      "p50 ms after",
-      "×",
-      "cycles/s after",
-      "without an answer",
-      "keys left",
-    ],
-    rows: contestants.map(({ subject, healthy }, index) => {
-      const slice = after[index];
-      const [beforeMs, afterMs] = [p50(healthy), p50(slice)];
-      return [
-        subject.name,
-        firsts[index]?.text ?? "",
-        figure(beforeMs),
-        figure(afterMs),
-        ratio(afterMs / beforeMs),
-        figure(slice?.perSecond ?? Number.NaN),
-        String(slice?.stuck ?? "–"),
-        String(keysLeftBy(subject)),
-      ];
-    }),
-  };
-  return { table, measurements };
-}
-
-/** Opens all subjects, and runs each one once without a fault. */
-async function enter({ sizes, strays }: Bench, servers: readonly RealServer[]) {
-  const urls = servers.map(({ url }) => url);
-  const contestants: Contestant[] = [];
-  for (const subject of SUBJECTS) {
-    strays.blame(subject.name);
-    const locker = await subject.open(urls, { ttlMs: TTL_MS });
-    const healthy = await runSubjectCycles(subject, locker, sizes.faults.sliceMs);
-    contestants.push({ subject, locker, healthy });
-  }
-  return contestants;
-}
-
-const keyPrefix = ({ name }: Subject): string => `faults:${name}:`;
-
-const runSubjectCycles = (
-  subject: Subject,
-  locker: Locker,
-  durationMs: number,
-): Promise<CycleSlice> =>
-  runCycles(locker, {
-    keyPrefix: `${keyPrefix(subject)}cycles`,
-    concurrency: 1,
-    durationMs,
-    graceMs: GRACE_MS,
+async function measureSpeeds(bench: Bench): Promise<Map<Subject, Trial[]>> {
+  const { maxProcesses, rounds } = bench.sizes.faults;
+  await using pool = await startServers(SERVERS);
+  await using crew = await startCrew(Math.min(maxProcesses, SUBJECTS.length));
+  return await bench.trials.runRounds({
+    items: SUBJECTS,
+    rounds,
+    run: (subject) =>
+      runTrial(bench, crew.workerFor(SUBJECTS.indexOf(subject)), subject, pool.servers),
+    speeds: ({ healthy, hung }) => [healthy.perSecond, hung.perSecond],
   });
-
-async function firstAnswer({ subject, locker }: Contestant, limitMs: number): Promise<FirstAnswer> {
-  const startMs = performance.now();
-  const elapsedMs = () => performance.now() - startMs;
-  const took = () => `after ${figure(elapsedMs() / 1_000)} s`;
-  let granted: string | undefined;
-  const attempt = async (): Promise<FirstAnswer> => {
-    try {
-      const release = await locker.acquire(`${keyPrefix(subject)}first`);
-      granted = `granted ${took()}`;
-      await release();
-      return { isGranted: true, tookMs: elapsedMs(), text: granted };
-    } catch {
-      const text = granted ? `${granted}, release failed ${took()}` : `refused ${took()}`;
-      return { isGranted: false, tookMs: elapsedMs(), text };
-    }
-  };
-  const answer = await within(limitMs, attempt());
-  if (answer !== NO_ANSWER) return answer;
-  const limit = `within ${limitMs / 1_000} s`;
-  return {
-    isGranted: false,
-    tookMs: Number.NaN,
-    text: granted ? `${granted}, not released ${limit}` : `none ${limit}`,
-  };
 }
 
-async function listKeys(servers: readonly RealServer[]): Promise<readonly string[]> {
-  const replies = await Promise.all(servers.map((server) => server.command("KEYS", "*")));
-  const keys = replies.flat().map(String);
-  // It belongs to no lock.
-  return keys.filter((key) => !key.startsWith("node-list:"));
+async function runTrial(
+  { sizes }: Bench,
+  worker: Worker,
+  { name: subject }: Subject,
+  servers: readonly RealServer[],
+): Promise<Trial> {
+  const { warmUpMs, sliceMs } = sizes.faults;
+  const [victim] = servers as [RealServer];
+  const runSlice = (concurrency: number, durationMs: number) =>
+    worker.ask({
+      kind: "cycle",
+      subject,
+      keyPrefix: randomUUID(),
+      concurrency,
+      durationMs,
+      graceMs: GRACE_MS,
+    });
+  await worker.ask({ kind: "open", subject, urls: servers.map(({ url }) => url), terms: TERMS });
+  await runSlice(16, warmUpMs);
+  const healthy = await runSlice(1, sliceMs);
+  await victim.hang();
+  const hung = await runSlice(1, sliceMs);
+  await victim.resume();
+  // The server works off what it was sent, before the next trial begins.
+  await victim.command("PING");
+  await worker.ask({ kind: "close", subject });
+  return { healthy, hung };
+}
+
+/** Stops servers, and lets all subjects acquire a free lock. Returns what happened, in the order of the subjects. */
+async function describeFirstCalls(hung: number, limitMs: number): Promise<readonly string[]> {
+  await using pool = await startServers(SERVERS);
+  const urls = pool.servers.map(({ url }) => url);
+  const lockers = await Promise.all(SUBJECTS.map((subject) => subject.open(urls, TERMS)));
+  // The libraries have been in use when the servers stop.
+  for (const locker of lockers) await (await locker.acquire(randomUUID()))();
+  const victims = pool.servers.slice(0, hung);
+  await Promise.all(victims.map((server) => server.hang()));
+  const texts = await Promise.all(lockers.map((locker) => describeCall(locker, limitMs)));
+  await Promise.all(victims.map((server) => server.resume()));
+  await Promise.all(lockers.map((locker) => locker.close()));
+  return texts;
+}
+
+async function describeCall(locker: Locker, limitMs: number): Promise<string> {
+  const startMs = performance.now();
+  const acquiring = locker.acquire(randomUUID()).then(
+    () => "granted",
+    () => "refused",
+  );
+  const outcome = await within(limitMs, acquiring);
+  if (outcome === NO_ANSWER) return `no answer in ${limitMs / 1_000} s`;
+  const seconds = (performance.now() - startMs) / 1_000;
+  return seconds < 0.1 ? `${outcome} within 0.1 s` : `${outcome} after ${seconds.toFixed(1)} s`;
 }

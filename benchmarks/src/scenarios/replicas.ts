@@ -5,7 +5,7 @@ import { follow, type RealServer, startServers } from "@redlatch/test-servers";
 import { type CycleSlice, runCycles } from "../measure/cycles.ts";
 import { rotated } from "../measure/rounds.ts";
 import { percentile } from "../measure/statistics.ts";
-import { figure } from "../report/figures.ts";
+import { counted, figure } from "../report/figures.ts";
 import type { Scenario } from "../scenario.ts";
 import type { Locker } from "../subject.ts";
 import { connectIoredis, connectNodeRedis } from "../subjects/connections.ts";
@@ -47,7 +47,7 @@ export const replicas: Scenario = {
     return {
       notes: [
         "One master and one replica on this machine. Each task acquires and releases a free " +
-          `lock of its own. Medians of ${rounds} slices of ${sliceMs} ms. Over a network, each ` +
+          `lock of its own. Medians of ${counted(rounds, "slice")} of ${sliceMs} ms. Over a network, each ` +
           "acquisition and each release also waits for a round trip from the master to its replica.",
       ],
       tables: [
@@ -63,13 +63,6 @@ export const replicas: Scenario = {
           ]),
         },
       ],
-      measurements: results.map(({ subject, concurrency, figures }) => ({
-        subject,
-        kind: "redlatch",
-        place: `${concurrency} at a time`,
-        figures,
-      })),
-      charts: [],
     };
   },
 };
@@ -79,7 +72,7 @@ async function openTrials({ url }: RealServer): Promise<readonly Trial[]> {
   for (const concurrency of CONCURRENCIES)
     for (const driver of DRIVERS)
       for (const minReplicas of [0, 1]) {
-        const subject = `redlatch · ${driver}, minReplicas ${minReplicas}`;
+        const subject = `Redlatch on ${driver}, minReplicas ${minReplicas}`;
         const locker = await openLocker(driver, url, minReplicas);
         trials.push({ subject, concurrency, locker, slices: [] });
       }
@@ -105,7 +98,7 @@ function summarize({ subject, concurrency, slices }: Trial) {
   const median = (read: (slice: CycleSlice) => number): number => percentile(slices.map(read), 0.5);
   const figures = {
     perSecond: median(({ perSecond }) => perSecond),
-    p50Ms: median(({ latenciesMs }) => percentile(latenciesMs, 0.5)),
+    p50Ms: median(({ medianMs }) => medianMs),
     failed: slices.reduce((sum, { failed, stuck }) => sum + failed + stuck, 0),
   };
   return { subject, concurrency, figures };

@@ -3,18 +3,18 @@ import { ioredisNode } from "@redlatch/ioredis";
 import { startServers } from "@redlatch/test-servers";
 import { rotated } from "../measure/rounds.ts";
 import { median, percentile } from "../measure/statistics.ts";
-import { figure, ratio } from "../report/figures.ts";
-import type { Bench, Measurement, Scenario } from "../scenario.ts";
+import { counted, figure, ratio } from "../report/figures.ts";
+import type { Bench, Scenario } from "../scenario.ts";
 import { connectIoredis } from "../subjects/connections.ts";
 
 const TTL_MS = 30_000;
 const GUARD = { restartGuard: { maxTtlMs: TTL_MS } };
 
 const VARIANTS: readonly (readonly [name: string, options: RedlockOptions])[] = [
-  ["redlatch, both off", {}],
-  ["redlatch, fencing", { fencing: true }],
-  ["redlatch, restartGuard", GUARD],
-  ["redlatch, both", { fencing: true, ...GUARD }],
+  ["Redlatch, both off", {}],
+  ["Redlatch, fencing", { fencing: true }],
+  ["Redlatch, restartGuard", GUARD],
+  ["Redlatch, both", { fencing: true, ...GUARD }],
 ];
 
 /** A setting of the options on a number of nodes. */
@@ -42,10 +42,11 @@ export const safety: Scenario = {
     const { nodes: counts, rounds, cycles } = bench.sizes.safety;
     await using pool = await startServers(Math.max(...counts));
     const urls = pool.servers.map(({ url }) => url);
-    const measurements: Measurement[] = [];
     const tables = [];
     for (const count of counts) {
-      const place = count === 1 ? "1 node" : `${count} nodes`;
+      const place = counted(count, "server");
+      // Otherwise the servers would still remember the node list of the last count.
+      await Promise.all(pool.servers.map((server) => server.flush()));
       const { clients, close } = await connectIoredis(urls.slice(0, count));
       const contestants = await contest(
         bench,
@@ -57,9 +58,6 @@ export const safety: Scenario = {
         each,
         figures: createFigures(each, contestants[0]),
       }));
-      for (const { each, figures } of found) {
-        measurements.push({ subject: each.name, kind: "redlatch", place, figures });
-      }
       tables.push({
         title: place,
         columns: ["options", "p50 ms", "× both off", "in one round trip"],
@@ -75,11 +73,9 @@ export const safety: Scenario = {
       notes: [
         "The duration of an acquisition without its release, one at a time with a free " +
           `lock, over ioredis. The options take turns after every ${IN_A_ROW} acquisitions, ` +
-          `${rounds} rounds of ${cycles}. × is the median of the rounds' ratios.`,
+          `${counted(rounds, "round")} of ${cycles}. × is the median of the rounds' ratios.`,
       ],
       tables,
-      charts: [],
-      measurements,
     };
   },
 };
@@ -116,7 +112,7 @@ function createContestant(
   name: string,
   options: RedlockOptions,
 ): Contestant {
-  const counted = nodes.map(
+  const counting = nodes.map(
     (node): RedisNode => ({
       ...node,
       send(command, sendOptions) {
@@ -125,7 +121,7 @@ function createContestant(
       },
     }),
   );
-  const redlock = new Redlock(counted, { ttlMs: TTL_MS, keyPrefix: `${name}:`, ...options });
+  const redlock = new Redlock(counting, { ttlMs: TTL_MS, keyPrefix: `${name}:`, ...options });
   const contestant: Contestant = { name, redlock, sent: 0, rounds: [], leases: 0, quick: 0 };
   return contestant;
 }

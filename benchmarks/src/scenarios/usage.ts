@@ -1,172 +1,168 @@
-import { type RealServer, startServers } from "@redlatch/test-servers";
-import { rotated } from "../measure/rounds.ts";
+import type { CycleSlice } from "../measure/cycles.ts";
+import { startNetwork } from "../measure/network.ts";
 import { median, sum } from "../measure/statistics.ts";
-import { figure, ratio } from "../report/figures.ts";
-import type { Bench, Findings, Scenario, Table } from "../scenario.ts";
-import { type Subject, serversFor } from "../subject.ts";
-import { dropIns, earlier, peers, redlatch } from "../subjects/index.ts";
-import type { CycleSummary } from "../workers/messages.ts";
-import { startCrew, type Worker } from "../workers/worker-pool.ts";
+import { counted, figure, rounded } from "../report/figures.ts";
+import type { Bench, Chart, Scenario, Table } from "../scenario.ts";
+import { type Subject, selectForServers } from "../subject.ts";
+import { dropIns } from "../subjects/drop-ins.ts";
+import { subjects } from "../subjects/index.ts";
+import { type Crew, startCrew } from "../workers/worker-pool.ts";
 
 const TTL_MS = 30_000;
-const GRACE_MS = 2_000;
-const LIMIT_MS = 60_000;
-/** How many locks a burst takes at once. */
-const BURST = 200;
+const GRACE_MS = 10_000;
+const DELAY_MS = 1;
+/** The number of tasks that lock at the same time, when throughput is measured. */
+const MANY = 64;
 
-/** A way to use a lock. Each has a process of its own, because V8 adapts to what a process has done before. */
-interface Usage {
-  readonly name: string;
-  readonly subjects: readonly Subject[];
-  readonly passesOptions?: boolean;
-  readonly hasBurst?: boolean;
+interface Setting {
+  readonly servers: number;
+  readonly delayMs: number;
 }
 
-/** Two builds do not share a process, where the garbage of one would slow down the other. */
-const BUILDS = earlier.length > 0 ? [redlatch, earlier] : [redlatch];
-
-const USAGES: readonly Usage[] = [
-  ...BUILDS.map((subjects) => ({ name: "without options", subjects })),
-  ...BUILDS.map((subjects) => ({ name: "with { ttlMs }", subjects, passesOptions: true })),
-  ...BUILDS.map((subjects) => ({ name: `after a burst of ${BURST}`, subjects, hasBurst: true })),
-  {
-    name: "",
-    // Each replacement stands behind its original.
-    subjects: peers.flatMap((peer) => [
-      peer,
-      ...dropIns.filter(({ original }) => original === peer),
-    ]),
-  },
+const SETTINGS: readonly Setting[] = [
+  { servers: 1, delayMs: 0 },
+  { servers: 5, delayMs: 0 },
+  { servers: 1, delayMs: DELAY_MS },
+  { servers: 5, delayMs: DELAY_MS },
 ];
 
-/** A subject in one usage. */
-interface Row {
-  readonly label: string;
-  readonly subject: Subject;
-  readonly worker: Worker;
-}
+/** The slices of each subject, by its name. */
+type Slices = Readonly<Record<string, readonly CycleSlice[]>>;
 
-/** A number of nodes and a concurrency, with a slice of each row for each round. */
-interface Field {
-  readonly place: string;
-  readonly slices: ReadonlyMap<Row, readonly CycleSummary[]>;
+/** The results of a setting. */
+interface Column extends Setting {
+  readonly pingMs: number;
+  readonly alone: Slices;
+  readonly many: Slices;
 }
 
 export const usage: Scenario = {
   name: "usage",
-  title: "Free locks with options, after a burst, and through the replacements",
-  secondsFor: ({ usage: { nodes, concurrencies, rounds, warmUpMs, sliceMs } }) => {
-    const rows = sum(USAGES.map(({ subjects }) => subjects.length));
-    return 5 + (nodes.length * rows * (warmUpMs + concurrencies.length * rounds * sliceMs)) / 1_000;
-  },
+  title: "Acquiring and releasing free locks",
+  secondsFor: ({ usage: { maxProcesses, rounds, warmUpMs, sliceMs } }) =>
+    Math.min(maxProcesses, subjects.length) * 0.5 +
+    (SETTINGS.length * subjects.length * (30 + 1.5 * warmUpMs + 2 * rounds * sliceMs)) / 1_000,
   async run(bench) {
-    const { nodes: counts, concurrencies, rounds, sliceMs } = bench.sizes.usage;
-    const fields: Field[] = [];
-    for (const nodes of counts) {
-      await using pool = await startServers(nodes);
-      await using crew = await startCrew(USAGES.length);
-      const rows = await prepareRows(bench, crew.workers, pool.servers);
-      for (const concurrency of concurrencies) {
-        const place = `${nodes} ${nodes === 1 ? "node" : "nodes"}, ${concurrency} at a time`;
-        bench.say(place);
-        fields.push({ place, slices: await compete(bench, rows, concurrency) });
-      }
-    }
+    const { maxProcesses, rounds, sliceMs } = bench.sizes.usage;
+    await using crew = await startCrew(Math.min(maxProcesses, subjects.length));
+    const columns: Column[] = [];
+    for (const setting of SETTINGS) columns.push(await measure(bench, crew, setting));
+    const pingsMs = columns.filter(({ delayMs }) => delayMs > 0).map(({ pingMs }) => pingMs);
     return {
-      tables: fields.map(createTable),
-      measurements: fields.flatMap(createMeasurements),
-      charts: [],
-      notes: [
-        `Each usage of each build has a process of its own, and the other libraries share one. In each of ${rounds} ` +
-          `rounds every row runs for ${sliceMs} ms, in a rotating order. The figures are medians of ` +
-          "the rounds. × is the median ratio to the first row. The other libraries always get " +
-          "a TTL with each call. Differences below 15 % are noise.",
+      chart: createChart(columns),
+      tables: [
+        createTable(
+          "One lock at a time: milliseconds to acquire and release",
+          columns,
+          (column, name) =>
+            describeCell(column.alone[name], (slices) =>
+              median(slices.map(({ medianMs }) => medianMs)).toFixed(2),
+            ),
+        ),
+        createTable(`${MANY} locks at a time: locks per second`, columns, (column, name) =>
+          describeCell(column.many[name], (slices) => rounded(countPerSecond(slices))),
+        ),
       ],
+      notes: [
+        "Each task acquires and releases a free lock of its own, without work in between. Each row has its own " +
+          `process. The rows take turns in ${counted(rounds, "round")} of ${sliceMs} ms, and the figures are medians. ` +
+          "With options, each call passes `{ ttlMs, waitMs }`. Other libraries always get a TTL with each call. For " +
+          `the round trip of ${DELAY_MS} ms, a proxy on the same cores delays each reply: a PING took ` +
+          `${median(pingsMs).toFixed(1)} ms. Differences below 15 % are noise.`,
+      ],
+      trials: columns,
     };
   },
 };
 
-/** Opens every subject in the process of its usage, and runs it until its code is compiled. */
-async function prepareRows(
-  { sizes }: Bench,
-  workers: readonly Worker[],
-  servers: readonly RealServer[],
-): Promise<readonly Row[]> {
-  const rows: Row[] = [];
-  for (const [index, { name, subjects, passesOptions = false, hasBurst }] of USAGES.entries()) {
-    const worker = workers[index] as Worker;
-    for (const subject of subjects.filter(({ maxNodes }) => maxNodes >= servers.length)) {
-      const row = { label: [subject.name, name].filter(Boolean).join(", "), subject, worker };
-      const urls = serversFor(subject, servers).map(({ url }) => url);
-      const terms = { ttlMs: TTL_MS, passesOptions };
-      await worker.ask({ kind: "open", subject: subject.name, urls, terms }, LIMIT_MS);
-      if (hasBurst)
-        await worker.ask({ kind: "burst", subject: subject.name, locks: BURST }, LIMIT_MS);
-      await runSlice(row, 16, sizes.usage.warmUpMs);
-      rows.push(row);
-    }
+async function measure(bench: Bench, crew: Crew, setting: Setting): Promise<Column> {
+  const { rounds, warmUpMs, sliceMs } = bench.sizes.usage;
+  bench.say(describeSetting(setting));
+  await using network = await startNetwork(setting.servers, setting.delayMs);
+  const items = selectForServers(subjects, setting.servers);
+  const workerFor = (subject: Subject) => crew.workerFor(subjects.indexOf(subject));
+  const runSlice = (subject: Subject, concurrency: number, durationMs: number) =>
+    workerFor(subject).ask({
+      kind: "cycle",
+      subject: subject.name,
+      // Keys of the same length for all subjects.
+      keyPrefix: `usage:${String(subjects.indexOf(subject)).padStart(2, "0")}`,
+      concurrency,
+      durationMs,
+      graceMs: GRACE_MS,
+    });
+  const compete = async (concurrency: number): Promise<Slices> => {
+    const slices = await bench.trials.runRounds({
+      items,
+      rounds,
+      run: (subject) => runSlice(subject, concurrency, sliceMs),
+      speeds: ({ perSecond }) => [perSecond],
+    });
+    return Object.fromEntries([...slices].map(([{ name }, own]) => [name, own]));
+  };
+  for (const subject of items) {
+    const terms = { ttlMs: TTL_MS };
+    await workerFor(subject).ask({
+      kind: "open",
+      subject: subject.name,
+      urls: network.urls,
+      terms,
+    });
+    // Loads the scripts, and lets V8 compile the frequent code. In the first setting, the process has just started.
+    await runSlice(subject, 16, setting === SETTINGS[0] ? 3 * warmUpMs : warmUpMs);
   }
-  return rows;
+  const many = await compete(MANY);
+  const alone = await compete(1);
+  for (const subject of items)
+    await workerFor(subject).ask({ kind: "close", subject: subject.name });
+  return { ...setting, pingMs: network.pingMs, alone, many };
 }
 
-async function compete(
-  { sizes }: Bench,
-  rows: readonly Row[],
-  concurrency: number,
-): Promise<Field["slices"]> {
-  const { rounds, sliceMs } = sizes.usage;
-  const slices = new Map(rows.map((row) => [row, [] as CycleSummary[]]));
-  for (let round = 0; round < rounds; round++)
-    for (const row of rotated(rows, round))
-      slices.get(row)?.push(await runSlice(row, concurrency, sliceMs));
-  return slices;
+const describeSetting = ({ servers, delayMs }: Setting): string =>
+  `${counted(servers, "server")}, ${delayMs === 0 ? "loopback" : `${delayMs} ms round trip`}`;
+
+const countPerSecond = (slices: readonly CycleSlice[]): number =>
+  median(slices.map(({ perSecond }) => perSecond));
+
+/** A subject has no slices if it cannot use that many servers. */
+function describeCell(
+  slices: readonly CycleSlice[] | undefined,
+  describe: (slices: readonly CycleSlice[]) => string,
+): string {
+  if (!slices) return "–";
+  const failures = sum(slices.map(({ failed, stuck }) => failed + stuck));
+  return describe(slices) + (failures === 0 ? "" : ` (${figure(failures)} failed)`);
 }
 
-function runSlice(
-  { label, subject, worker }: Row,
-  concurrency: number,
-  durationMs: number,
-): Promise<CycleSummary> {
-  const wish = {
-    keyPrefix: `usage:${label.replace(/[{}]/g, "")}`,
-    concurrency,
-    durationMs,
-    graceMs: GRACE_MS,
-  };
-  return worker.ask({ kind: "cycle", subject: subject.name, ...wish }, LIMIT_MS);
-}
-
-function summarize({ slices }: Field, own: readonly CycleSummary[]) {
-  const [first = []] = slices.values();
-  return {
-    cyclesPerSecond: median(own.map(({ perSecond }) => perSecond)),
-    toFirstRow: median(
-      own.map(({ perSecond }, round) => perSecond / (first[round] as CycleSummary).perSecond),
-    ),
-    cpuMicrosecondsPerCycle: median(own.map(({ cpuMsPerCycle }) => cpuMsPerCycle * 1_000)),
-    failed: sum(own.map(({ failed, stuck }) => failed + stuck)),
-  };
-}
-
-const createTable = (field: Field): Table => ({
-  title: field.place,
-  columns: ["subject", "cycles/s", "×", "client CPU µs/cycle", "failed"],
-  rows: [...field.slices].map(([{ label }, own]) => {
-    const { cyclesPerSecond, toFirstRow, cpuMicrosecondsPerCycle, failed } = summarize(field, own);
-    return [
-      label,
-      figure(cyclesPerSecond),
-      ratio(toFirstRow),
-      figure(cpuMicrosecondsPerCycle),
-      String(failed),
-    ];
-  }),
+const createTable = (
+  title: string,
+  columns: readonly Column[],
+  createCell: (column: Column, name: string) => string,
+): Table => ({
+  title,
+  columns: ["library", ...columns.map(describeSetting)],
+  rows: subjects.map(({ name }) => [name, ...columns.map((column) => createCell(column, name))]),
 });
 
-const createMeasurements = (field: Field): Findings["measurements"] =>
-  [...field.slices].map(([{ label, subject }, own]) => ({
-    subject: label,
-    kind: subject.kind,
-    place: field.place,
-    figures: summarize(field, own),
-  }));
+function createChart(columns: readonly Column[]): Chart {
+  // Only rows that can be compared directly: the same driver, and a TTL in each call.
+  const shown = subjects.filter(
+    (subject) =>
+      subject.driver === "ioredis" &&
+      !dropIns.includes(subject) &&
+      (subject.kind === "peer" || subject.name.endsWith("with options")),
+  );
+  return {
+    title: "Free locks per second",
+    subtitle: `${MANY} at a time, on ioredis. More is better.`,
+    groups: columns
+      .filter(({ delayMs }) => delayMs === 0)
+      .map((column) => ({
+        title: describeSetting(column),
+        bars: shown.map(({ name, kind }) => {
+          const value = countPerSecond(column.many[name] ?? []);
+          return { label: name, value, text: rounded(value), kind };
+        }),
+      })),
+  };
+}

@@ -6,12 +6,9 @@ export interface Connections<Client> {
   close(): void;
 }
 
-/** Connects with the driver's default options. `enableAutoPipelining` puts the commands of a tick into one pipeline. */
-export async function connectIoredis(
-  urls: readonly string[],
-  enableAutoPipelining = false,
-): Promise<Connections<Redis>> {
-  const clients = urls.map((url) => new Redis(url, { enableAutoPipelining }));
+/** Connects with the driver's default options. */
+export async function connectIoredis(urls: readonly string[]): Promise<Connections<Redis>> {
+  const clients = urls.map((url) => new Redis(url));
   // The servers fail on purpose.
   for (const client of clients) client.on("error", () => {});
   await Promise.all(clients.map((client) => client.ping()));

@@ -5,12 +5,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
 import { listModules, toAliases } from "../../../scripts/workspace.mjs";
 import type { Subject } from "../subject.ts";
-import {
-  openOnIoredis,
-  openOnNodeRedis,
-  redlatchOnIoredis,
-  redlatchOnNodeRedis,
-} from "./redlatch.ts";
+import { createRedlatchSubjects } from "./redlatch.ts";
 
 const REPOSITORY = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -20,18 +15,7 @@ const git = (...args: string[]): Buffer =>
 /** Redlatch as it was at another commit, to compare before and after in one run. */
 export function redlatchAt(commit: string): readonly Subject[] {
   const { href } = pathToFileURL(build(commit));
-  return [
-    {
-      ...redlatchOnIoredis,
-      name: `redlatch at ${commit} · ioredis`,
-      open: async (urls, terms) => openOnIoredis(await import(href), urls, terms),
-    },
-    {
-      ...redlatchOnNodeRedis,
-      name: `redlatch at ${commit} · node-redis`,
-      open: async (urls, terms) => openOnNodeRedis(await import(href), urls, terms),
-    },
-  ];
+  return createRedlatchSubjects(`Redlatch at ${commit}`, () => import(href));
 }
 
 /** Bundles the core and the adapters of a commit, and returns the path. */

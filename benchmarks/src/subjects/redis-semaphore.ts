@@ -7,8 +7,6 @@ export const redisSemaphore: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
-  polls: true,
-  innerCommands: ["get", "del"],
   open: (urls, terms) => openRedisSemaphore(RedlockMutex, urls, terms),
 };
 

@@ -1,74 +1,65 @@
 import { type CallOptions, type RedisNode, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
-import type { Driver, Locker, Subject, Terms } from "../subject.ts";
+import type { Locker, Subject } from "../subject.ts";
 import { connectIoredis, connectNodeRedis } from "./connections.ts";
 
 /** What the benchmarks need of this checkout, or of an earlier commit. */
-export interface Build {
+interface Build {
   readonly Redlock: typeof Redlock;
   readonly ioredisNode: typeof ioredisNode;
   readonly nodeRedisNode: typeof nodeRedisNode;
 }
 
-const THIS_BUILD: Build = { Redlock, ioredisNode, nodeRedisNode };
+/** Redlatch's default, which calls with options pass themselves. */
+const WAIT_MS = 10_000;
 
-const common = {
-  kind: "redlatch",
-  maxNodes: Infinity,
-  polls: false,
-  innerCommands: ["get", "pttl", "set", "del", "pexpire", "publish"],
-} as const;
-
-export const redlatchOnIoredis: Subject = {
-  ...common,
-  name: "redlatch · ioredis",
-  driver: "ioredis" satisfies Driver,
-  open: (urls, terms) => openOnIoredis(THIS_BUILD, urls, terms),
-};
-
-export const redlatchOnNodeRedis: Subject = {
-  ...common,
-  name: "redlatch · node-redis",
-  driver: "node-redis" satisfies Driver,
-  open: (urls, terms) => openOnNodeRedis(THIS_BUILD, urls, terms),
-};
-
-export async function openOnIoredis(
-  build: Build,
-  urls: readonly string[],
-  terms: Terms,
-): Promise<Locker> {
-  const { clients, close } = await connectIoredis(urls);
-  const nodes = clients.map((client) => build.ioredisNode(client));
-  return openOnNodes(build, nodes, terms, close);
+/** Returns a build on both drivers, without and with options in each call. The first is on ioredis, without options. */
+export function createRedlatchSubjects(name: string, load: () => Promise<Build>): Subject[] {
+  const create = (driver: Subject["driver"], hasOptions: boolean): Subject => ({
+    name: `${name}${driver === "ioredis" ? "" : ` on ${driver}`}${hasOptions ? ", with options" : ""}`,
+    driver,
+    kind: "redlatch",
+    maxNodes: Infinity,
+    async open(urls, { ttlMs, waitMs = WAIT_MS }) {
+      const build = await load();
+      const { nodes, close } = await connectNodes(build, driver, urls);
+      if (!hasOptions) return toLocker(new build.Redlock(nodes, { ttlMs, waitMs }), close);
+      // A program writes its options into each call, so each call gets a new object.
+      return toLocker(new build.Redlock(nodes), close, () => ({ ttlMs, waitMs }));
+    },
+  });
+  return [
+    create("ioredis", false),
+    create("ioredis", true),
+    create("node-redis", false),
+    create("node-redis", true),
+  ];
 }
 
-export async function openOnNodeRedis(
+export const redlatch: readonly Subject[] = createRedlatchSubjects("Redlatch", async () => ({
+  Redlock,
+  ioredisNode,
+  nodeRedisNode,
+}));
+
+async function connectNodes(
   build: Build,
+  driver: Subject["driver"],
   urls: readonly string[],
-  terms: Terms,
-): Promise<Locker> {
+): Promise<{ readonly nodes: readonly RedisNode[]; close(): void }> {
+  if (driver === "ioredis") {
+    const { clients, close } = await connectIoredis(urls);
+    return { nodes: clients.map((client) => build.ioredisNode(client)), close };
+  }
   const { clients, close } = await connectNodeRedis(urls);
-  const nodes = clients.map((client) => build.nodeRedisNode(client));
-  return openOnNodes(build, nodes, terms, close);
-}
-
-function openOnNodes(
-  build: Build,
-  nodes: readonly RedisNode[],
-  { ttlMs, waitMs, passesOptions }: Terms,
-  close: () => void,
-): Locker {
-  const redlock = new build.Redlock(nodes, { ttlMs, waitMs });
-  // A program writes its options into each call, so each call gets a new object.
-  return toLocker(redlock, close, () => (passesOptions ? { ttlMs } : undefined));
+  return { nodes: clients.map((client) => build.nodeRedisNode(client)), close };
 }
 
 export function toLocker(
   redlock: Redlock,
   close: () => void,
-  createOptions?: () => CallOptions | undefined,
+  createOptions?: () => CallOptions,
 ): Locker {
   return {
     acquire: async (key) => {

@@ -8,8 +8,6 @@ export const redlock4: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
-  polls: true,
-  innerCommands: ["exists", "get", "set", "del"],
   open: (urls, terms) => openRedlock4(Redlock, urls, terms),
 };
 

@@ -8,8 +8,6 @@ export const redlock5: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
-  polls: true,
-  innerCommands: ["exists", "get", "set", "del"],
   open: (urls, terms) => openRedlock5(Redlock, urls, terms),
 };
 

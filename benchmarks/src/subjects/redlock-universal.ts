@@ -11,13 +11,11 @@ import { retryOptions } from "./retries.ts";
 const common = {
   kind: "peer",
   maxNodes: Infinity,
-  polls: true,
-  innerCommands: ["get", "del"],
 } as const;
 
 export const redlockUniversal: Subject = {
   ...common,
-  name: "redlock-universal 0.8.5 · ioredis",
+  name: "redlock-universal 0.8.5",
   driver: "ioredis",
   async open(urls, terms) {
     const { clients, close } = await connectIoredis(urls);
@@ -31,7 +29,7 @@ export const redlockUniversal: Subject = {
 
 export const redlockUniversalOnNodeRedis: Subject = {
   ...common,
-  name: "redlock-universal 0.8.5 · node-redis",
+  name: "redlock-universal 0.8.5 on node-redis",
   driver: "node-redis",
   async open(urls, terms) {
     const { clients, close } = await connectNodeRedis(urls);

@@ -8,8 +8,6 @@ export const sesamecareRedlock: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
-  polls: true,
-  innerCommands: ["select", "exists", "get", "set", "del"],
   async open(urls, terms) {
     const { clients, close } = await connectIoredis(urls);
     const redlock = new Redlock(clients, redlockRetryOptions(terms));

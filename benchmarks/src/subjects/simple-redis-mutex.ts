@@ -7,12 +7,10 @@ const WAIT_MS = 10_000;
 const LIBRARY_CLOSES_MS = 50;
 
 export const simpleRedisMutex: Subject = {
-  name: "simple-redis-mutex 3.0.0 (1 node)",
+  name: "simple-redis-mutex 3.0.0 on node-redis",
   driver: "node-redis",
   kind: "peer",
   maxNodes: 1,
-  polls: false,
-  innerCommands: ["get", "del", "publish"],
   async open(urls, { ttlMs, waitMs = WAIT_MS }) {
     const { clients } = await connectNodeRedis(urls);
     const [client] = clients;

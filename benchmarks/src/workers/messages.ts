@@ -1,8 +1,6 @@
 import type { CycleSlice, CycleWish } from "../measure/cycles.ts";
 import type { WaiterSlice, WaiterWish } from "../measure/waiters.ts";
 import type { Terms } from "../subject.ts";
-import type { Endurance, EnduranceWish } from "./endurance.ts";
-import type { Sparse, SparseWish } from "./sparse.ts";
 
 /** What a worker process has to do with a subject. */
 export type Order =
@@ -12,26 +10,17 @@ export type Order =
       readonly urls: readonly string[];
       readonly terms: Terms;
     }
-  | { readonly kind: "burst"; readonly subject: string; readonly locks: number }
   | ({ readonly kind: "cycle"; readonly subject: string } & CycleWish)
   | ({ readonly kind: "contend"; readonly subject: string } & WaiterWish)
-  | ({ readonly kind: "sparse"; readonly subject: string } & SparseWish)
-  | ({ readonly kind: "endure"; readonly subject: string } & EnduranceWish)
   | { readonly kind: "acquire"; readonly subject: string; readonly key: string }
   | { readonly kind: "release"; readonly subject: string }
   | { readonly kind: "close"; readonly subject: string };
 
-/** A slice without its latencies, which would take long to send. */
-export type CycleSummary = Omit<CycleSlice, "latenciesMs">;
-
 /** Times are milliseconds of the machine's monotonic clock, which is the same for all processes. */
 export interface Answers {
   readonly open: null;
-  readonly burst: null;
-  readonly cycle: CycleSummary;
+  readonly cycle: CycleSlice;
   readonly contend: WaiterSlice;
-  readonly sparse: Sparse;
-  readonly endure: Endurance;
   /** When the lock was acquired. */
   readonly acquire: { readonly atMs: number };
   /** When the release was called. */

@@ -4,23 +4,25 @@ import { fileURLToPath } from "node:url";
 import { NO_ANSWER, within } from "../measure/limit.ts";
 import type { AnswerMessage, Answers, Order, OrderMessage } from "./messages.ts";
 
-const START_LIMIT_MS = 60_000;
+/** Longer than any order takes. It only ends a run whose worker hangs. */
+const LIMIT_MS = 60_000;
 const REGISTER = fileURLToPath(new URL("../register.mjs", import.meta.url));
 const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
-/** As in the main process, a subject keeps its compiled code while others have their turns. */
+/** Without this option V8 discards the compiled code of a subject while others have their turns. */
 const KEEP_CODE = "--no-flush-bytecode";
 
 /** A worker process. */
 export interface Worker {
-  /** Rejects with the error of the worker's library, or after the limit. */
+  /** Rejects with the error of the worker's library, or if the worker hangs. */
   ask<Kind extends Order["kind"]>(
     order: Extract<Order, { readonly kind: Kind }>,
-    limitMs: number,
   ): Promise<Answers[Kind]>;
 }
 
 export interface Crew extends AsyncDisposable {
   readonly workers: readonly Worker[];
+  /** Returns the worker for an item of a list. Items share a worker only if there are more items than workers. */
+  workerFor(index: number): Worker;
 }
 
 /** Starts worker processes. They end with this process at the latest. */
@@ -36,11 +38,16 @@ export async function startCrew(size: number): Promise<Crew> {
   };
   // The first message of each worker reports that it has loaded.
   const ready = Promise.all(children.map((child) => once(child, "message")));
-  if ((await within(START_LIMIT_MS, ready)) === NO_ANSWER) {
+  if ((await within(LIMIT_MS, ready)) === NO_ANSWER) {
     await end();
-    throw new Error(`${size} workers did not start within ${START_LIMIT_MS} ms`);
+    throw new Error(`${size} workers did not start within ${LIMIT_MS} ms`);
   }
-  return { workers: children.map(createWorker), [Symbol.asyncDispose]: end };
+  const workers = children.map(createWorker);
+  return {
+    workers,
+    workerFor: (index) => workers[index % size] as Worker,
+    [Symbol.asyncDispose]: end,
+  };
 }
 
 async function waitForExit(child: ChildProcess): Promise<void> {
@@ -58,12 +65,13 @@ function createWorker(child: ChildProcess): Worker {
     waiting.delete(message.id);
   });
   return {
-    async ask(order, limitMs) {
+    async ask(order) {
       const id = orders++;
       const answered = new Promise<AnswerMessage>((resolve) => waiting.set(id, resolve));
       child.send({ id, order } satisfies OrderMessage);
-      const message = await within(limitMs, answered);
-      if (message === NO_ANSWER) throw new Error(`no answer to ${order.kind} within ${limitMs} ms`);
+      const message = await within(LIMIT_MS, answered);
+      if (message === NO_ANSWER)
+        throw new Error(`no answer to ${order.kind} within ${LIMIT_MS} ms`);
       if (message.error !== undefined) throw new Error(message.error);
       return message.answer as never;
     },

@@ -2,29 +2,19 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Lease, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { type RealServer, startServers } from "@redlatch/test-servers";
-import { calm } from "../../measure/calm.ts";
-import { heapKept, timersKept } from "../../measure/heap.ts";
-import { sum } from "../../measure/statistics.ts";
-import { measureTraffic, resetTraffic } from "../../measure/wire-meter.ts";
-import { figure } from "../../report/figures.ts";
-import type { Scenario } from "../../scenario.ts";
-import { connectIoredis } from "../../subjects/connections.ts";
-import { redlatchOnIoredis } from "../../subjects/redlatch.ts";
+import { sum } from "../measure/statistics.ts";
+import { countCommands, resetTraffic } from "../measure/wire-meter.ts";
+import { counted, figure } from "../report/figures.ts";
+import type { Scenario } from "../scenario.ts";
+import { connectIoredis } from "../subjects/connections.ts";
 
 const NODES = 5;
 const TTL_MS = 10_000;
 const AT_ONCE = 64;
-/** With fewer leases, the heap of a single one cannot be measured. */
-const ENOUGH_FOR_HEAP = 100;
-/** After this time, background work that follows a release has ended. */
-const SETTLE_MS = 1_000;
-const CALM_LIMIT_MS = 15_000;
 
 interface Holding {
   readonly leases: number;
   readonly lost: number;
-  readonly heapBytesPerLease: number;
-  readonly timers: number;
   readonly commandsPerSecond: number;
   /** As a share of one core. */
   readonly cpuShare: number;
@@ -37,13 +27,13 @@ export const scaleLeases: Scenario = {
   name: "scale-leases",
   title: "Leases held and extended by one process",
   secondsFor: ({ scaleLeases: { leases, holdMs } }) =>
-    1 + leases.length * ((holdMs + SETTLE_MS) / 1_000) + sum(leases) * 0.0005,
+    1 + leases.length * (holdMs / 1_000) + sum(leases) * 0.0005,
   async run({ sizes, say }) {
     const { leases: counts, holdMs } = sizes.scaleLeases;
     await using pool = await startServers(NODES);
     const holdings: Holding[] = [];
     for (const count of counts) {
-      say(`${count} leases`);
+      say(counted(count, "lease"));
       await Promise.all(pool.servers.map((server) => server.flush()));
       holdings.push(await hold(pool.servers, count, holdMs));
     }
@@ -51,8 +41,8 @@ export const scaleLeases: Scenario = {
       notes: [
         `Redlatch on ioredis, ${NODES} nodes, TTL ${TTL_MS / 1_000} s, extended ` +
           `automatically, held for ${holdMs / 1_000} s. Lost are leases that missed their ` +
-          "deadline. The least time left of any lease was read every half second. Timers are " +
-          "counted at the end, for all leases and their rounds. The longest stall is by how much a timer of this " +
+          "deadline. The least time left of any lease was read every half second. " +
+          "The longest stall is by how much a timer of this " +
           "process was late at most.",
       ],
       tables: [
@@ -61,8 +51,6 @@ export const scaleLeases: Scenario = {
           columns: [
             "leases",
             "lost",
-            "heap bytes per lease",
-            "timers",
             "commands/s",
             "commands/s per lease",
             "client CPU, of one core",
@@ -72,8 +60,6 @@ export const scaleLeases: Scenario = {
           rows: holdings.map((of) => [
             figure(of.leases),
             String(of.lost),
-            figure(of.heapBytesPerLease),
-            String(of.timers),
             figure(of.commandsPerSecond),
             figure(of.commandsPerSecond / of.leases),
             `${(of.cpuShare * 100).toFixed(0)} %`,
@@ -82,13 +68,6 @@ export const scaleLeases: Scenario = {
           ]),
         },
       ],
-      measurements: holdings.map((of) => ({
-        subject: redlatchOnIoredis.name,
-        kind: redlatchOnIoredis.kind,
-        place: `${of.leases} leases`,
-        figures: { ...of },
-      })),
-      charts: [],
     };
   },
 };
@@ -107,30 +86,19 @@ async function hold(
   const stopCounting = redlock.on("lost", () => {
     lost++;
   });
-  // Creates everything that is created only once.
-  await releaseAll(await acquireAll(redlock, AT_ONCE));
-  await calm(SETTLE_MS, CALM_LIMIT_MS);
-  const timersBefore = timersKept();
-  const before = heapKept();
   const leases = await acquireAll(redlock, count);
-  // Measured right after the acquisitions, because full garbage collections would delay the extensions later.
-  const heapBytesPerLease = count < ENOUGH_FOR_HEAP ? Number.NaN : (heapKept() - before) / count;
   await resetTraffic(servers);
   const cpu = process.cpuUsage();
   const { longestStallMs, leastRemainingMs, elapsedMs } = await watch(leases, holdMs);
   const { user, system } = process.cpuUsage(cpu);
-  const { commands } = await measureTraffic(servers, redlatchOnIoredis.innerCommands);
+  const commands = await countCommands(servers);
   stopCounting();
-  // Comes last, because it stops the process for seconds. Each round in flight has a timer, too.
-  const timers = timersKept() - timersBefore;
   await releaseAll(leases);
   await redlock.close();
   close();
   return {
     leases: count,
     lost,
-    heapBytesPerLease,
-    timers,
     commandsPerSecond: (commands / elapsedMs) * 1_000,
     cpuShare: (user + system) / 1_000 / elapsedMs,
     longestStallMs,
