@@ -19,6 +19,8 @@ export interface Bar {
 export interface Chart {
   readonly title: string;
   readonly subtitle: string;
+  /** The value of a bar of full length. By default that is the largest value. */
+  readonly fullValue?: number;
   /** All groups have the same scale. */
   readonly groups: readonly { readonly title: string; readonly bars: readonly Bar[] }[];
 }

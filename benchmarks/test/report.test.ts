@@ -124,3 +124,9 @@ it("a bar chart draws the bars of all groups to one scale, and escapes its texts
   expect(svg).toContain("&#60;x&#62;");
   expect(svg.match(/(?<=class="other".*width=")[\d.]+/g)).toEqual(["352.0", "176.0", "0.0"]);
 });
+
+it("a chart of shares draws its bars relative to the full value", () => {
+  const bars = [{ label: "a", value: 0.5, text: "50 %", kind: "peer" }] as const;
+  const svg = barChart({ title: "", subtitle: "", fullValue: 1, groups: [{ title: "", bars }] });
+  expect(svg).toContain('width="176.0"');
+});

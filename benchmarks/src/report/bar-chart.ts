@@ -17,9 +17,9 @@ const STYLE = `
 `;
 
 /** Draws groups of horizontal bars as SVG. */
-export function barChart({ title, subtitle, groups }: Chart): string {
+export function barChart({ title, subtitle, fullValue, groups }: Chart): string {
   const values = groups.flatMap(({ bars }) => bars.map(({ value }) => value));
-  const largest = Math.max(...values.filter(Number.isFinite), Number.MIN_VALUE);
+  const largest = fullValue ?? Math.max(...values.filter(Number.isFinite), Number.MIN_VALUE);
   const lines: string[] = [];
   let y = HEAD_HEIGHT;
   for (const group of groups) {

@@ -147,6 +147,7 @@ const createTable = ({ servers, rows }: Result): Table => ({
 const createChart = (results: readonly Result[]): Chart => ({
   title: "Share of the process with the fewest locks",
   subtitle: "100 % is an even share. More is better.",
+  fullValue: 1,
   groups: results.map(({ servers, rows }) => ({
     title: counted(servers, "server"),
     bars: rows.map(({ subject: { name, kind }, trials }) => {
