@@ -14,7 +14,11 @@ const alias = toAliases([...listModules(), ...listRedlatchModules()]);
 /** The files that `npm test` runs, from each project's folder `test`. `npm run test:full` runs all others. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {
   core: ["**/*"],
-  "core-tests": ["layers", "real-servers/{contention,fencing,sharing}"],
+  "core-tests": [
+    "layers",
+    "lua-files/{generated,declared-keys}",
+    "real-servers/{contention,fencing,sharing}",
+  ],
   "core-tests-memory": [
     "memory/!(busy-lock|cost-of-waiting|fairness|permit-turns|reply-order)",
     "simulation/scenarios/!(restart-guard)",

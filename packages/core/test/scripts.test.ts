@@ -11,10 +11,3 @@ it("there are scripts to check", () => {
 it.each(named)("the script %s is called by the SHA-1 of its text", (_, { lua, sha }) => {
   expect(sha).toBe(createHash("sha1").update(lua).digest("hex"));
 });
-
-it.each(named)("the script %s touches no key that it does not declare", (_, { lua }) => {
-  // A channel and a section of INFO are no keys; the marker is the last of KEYS.
-  for (const [, key] of lua.matchAll(/redis\.p?call\(\s*'(?!PUBLISH|INFO)[A-Z]+',\s*([^,)]+)/g)) {
-    expect(key).toMatch(/^(key|lineKey|marker|KEYS\[\w+\])$/);
-  }
-});

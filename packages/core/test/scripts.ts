@@ -1,20 +1,8 @@
 // The core's scripts and keys as nodes get them, for tests that send or recognise them.
-import { resolveOptions } from "../src/base/settings.ts";
-import * as counter from "../src/election/counter/counter-scripts.ts";
-import { LEADER, RECORD } from "../src/election/leader-record.ts";
-import { scriptSha, scriptText } from "../src/nodes/script.ts";
-import * as mutex from "../src/primitives/mutex/mutex-scripts.ts";
-import { acquireAnyPermit, RELEASE_ANY_PERMIT } from "../src/primitives/permit/permit-scripts.ts";
-import * as reader from "../src/primitives/reader/reader-scripts.ts";
-import { withRestartGuard } from "../src/quorum/restart-guard.ts";
-import { COMPARE } from "../src/quorum/same-server.ts";
-import { lineScript } from "../src/waiting/line-script.ts";
-import { LEAVE } from "../src/waiting/place.ts";
+import * as lua from "../src/lua/scripts.generated.ts";
+import type { Script } from "../src/nodes/script.ts";
 
-export interface Script {
-  readonly sha: string;
-  readonly lua: string;
-}
+export type { Script };
 
 /** What a script is for. */
 export type ScriptKind =
@@ -28,40 +16,40 @@ export type ScriptKind =
   | "leave"
   | "counter";
 
-const script = (lua: string): Script => ({ sha: scriptSha(lua), lua: scriptText(lua) });
-const guarded = (lua: string) =>
-  withRestartGuard({ lua, keys: [], args: [] }, resolveOptions({})).lua;
-const alsoInLine = (scripts: string[]) => [...scripts, ...scripts.map(lineScript)];
+export const ACQUIRE: Script = lua.MUTEX_ACQUIRE;
+export const REPAIR: Script = lua.MUTEX_REPAIR;
+export const EXTEND: Script = lua.MUTEX_EXTEND;
+export const RELEASE: Script = lua.MUTEX_RELEASE;
+export const READ_HOLDER: Script = lua.MUTEX_READ;
+export const EXAMINE: Script = lua.NODES_EXAMINE;
+export const CAMPAIGN: Script = lua.COUNTER_ELECTION_CAMPAIGN;
+export const RESIGN: Script = lua.COUNTER_ELECTION_RESIGN;
+export const READ_LEADER: Script = lua.COUNTER_ELECTION_READ_LEADER;
 
-export const ACQUIRE: Script = script(mutex.ACQUIRE);
-export const ACQUIRE_FENCED: Script = script(mutex.ACQUIRE_FENCED);
-export const EXTEND: Script = script(mutex.EXTEND);
-export const RELEASE: Script = script(mutex.RELEASE);
-export const READ_HOLDER: Script = script(mutex.READ_HOLDER);
-export const CAMPAIGN: Script = script(counter.CAMPAIGN);
-export const RESIGN: Script = script(counter.RESIGN);
-export const READ_LEADER: Script = script(counter.READ_LEADER);
-
-const locks = [mutex.ACQUIRE, mutex.ACQUIRE_FENCED];
-const acquisitions = [...locks, ...locks.map(acquireAnyPermit), reader.ACQUIRE_SHARED];
-const byKind: Record<ScriptKind, string[]> = {
-  acquire: [...alsoInLine([...acquisitions, ...acquisitions.map(guarded)]), COMPARE],
-  extend: [mutex.EXTEND, reader.EXTEND_SHARED],
-  release: alsoInLine([mutex.RELEASE, RELEASE_ANY_PERMIT, reader.RELEASE_SHARED]),
-  look: [...alsoInLine([mutex.READ_HOLDER]), reader.READ_READER, reader.LIST_READERS],
-  record: [RECORD],
-  leader: [LEADER],
-  announce: [reader.ANNOUNCE_WRITER],
-  leave: [lineScript(LEAVE)],
-  counter: Object.values(counter),
+const byKind: Record<ScriptKind, Script[]> = {
+  acquire: [
+    ACQUIRE,
+    REPAIR,
+    lua.PERMIT_ACQUIRE,
+    lua.READER_ACQUIRE,
+    lua.READER_REPAIR,
+    lua.ONCE_ACQUIRE,
+    lua.NODES_COMPARE,
+  ],
+  extend: [EXTEND, lua.READER_EXTEND, lua.ONCE_EXTEND],
+  release: [RELEASE, lua.PERMIT_RELEASE, lua.READER_RELEASE, lua.ONCE_STORE],
+  look: [READ_HOLDER, lua.READER_READ, lua.READER_LIST],
+  record: [lua.ELECTION_WRITE_RECORD],
+  leader: [lua.ELECTION_READ_LEADER],
+  announce: [lua.READER_ANNOUNCE_WRITER],
+  leave: [lua.LINE_LEAVE],
+  counter: [CAMPAIGN, RESIGN, READ_LEADER],
 };
 
-/** Every script, with and without the restart guard and the line. */
+/** Every script that the core may call by its hash. */
 export const SCRIPTS: readonly (Script & { readonly kind: ScriptKind })[] = Object.entries(
   byKind,
-).flatMap(([kind, scripts]) =>
-  scripts.map((lua) => ({ kind: kind as ScriptKind, ...script(lua) })),
-);
+).flatMap(([kind, scripts]) => scripts.map((script) => ({ kind: kind as ScriptKind, ...script })));
 
 /** What the script of an EVAL or EVALSHA is for. */
 export const findScriptKind = ([, sent]: readonly string[]): ScriptKind | undefined =>

@@ -152,7 +152,7 @@ const asked = (send: () => Promise<unknown>) =>
   new Promise<Vote>((onVote) => {
     requestVote(
       { name: "redis-a", send },
-      { lua: READ_HOLDER.lua, keys: ["k"], args: [MINE, "0"] },
+      { script: READ_HOLDER, keys: ["k"], args: [MINE, "0"] },
       new CommandOptions("k"),
       onVote,
     );

@@ -1,12 +1,6 @@
 import type { RedisNode, ReleaseOutcome, Vote } from "@redlatch/core";
+import { RELEASE } from "./lua/scripts.generated.ts";
 import { readReplies, startTimer } from "./timing.ts";
-
-/** KEYS: the resources. ARGV: the value of the lock. Reply: the number of deleted keys. */
-const RELEASE = `local deleted = 0
-for _, key in ipairs(KEYS) do
-  if redis.call('GET', key) == ARGV[1] then deleted = deleted + redis.call('DEL', key) end
-end
-return deleted`;
 
 const NEVER = new AbortController().signal;
 
@@ -27,7 +21,7 @@ export async function sendRelease(
 ): Promise<Vote> {
   try {
     const options = { key: keys[0] as string, signal: NEVER };
-    const reply = await node.send(["EVAL", RELEASE, `${keys.length}`, ...keys, value], options);
+    const reply = await node.send(["EVAL", RELEASE.lua, `${keys.length}`, ...keys, value], options);
     return { node: node.name, outcome: Number(reply) === keys.length ? "granted" : "denied" };
   } catch (error) {
     return { node: node.name, outcome: "failed", cause: error as Error };

@@ -9,6 +9,7 @@ export {
   type Vote,
 } from "../../core/src/index.ts";
 export type { LeaseState } from "../../core/src/lease/lease-state.ts";
+export type { Script } from "../../core/src/nodes/script.ts";
 export { type Broadcast, runOnAllNodes } from "../../core/src/quorum/broadcast.ts";
 export type { BuildCall, Primitive } from "../../core/src/quorum/primitive.ts";
 export { systemClock } from "../../core/src/runtime/clock.ts";

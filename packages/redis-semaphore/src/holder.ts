@@ -38,7 +38,7 @@ export class Holder {
     const { lockTimeout: ttlMs, refreshInterval } = settings;
     const autoExtend = refreshInterval > 0 && refreshInterval <= ttlMs;
     const ordered = nodes.map((node) =>
-      orderRemovals(node, primitive.remove(node, NO_TOKEN, 0).lua),
+      orderRemovals(node, primitive.remove(node, NO_TOKEN, 0).script.lua),
     );
     this.#servers = nodes.length;
     this.#primitive = { ...primitive, extendAt: refreshInterval / ttlMs };

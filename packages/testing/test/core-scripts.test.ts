@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import {
   ACQUIRE,
-  ACQUIRE_FENCED,
   EXTEND,
   READ_HOLDER,
   RELEASE,
+  REPAIR,
   type Script,
 } from "../../core/test/scripts.ts";
 import { memoryNode } from "../src/index.ts";
@@ -105,16 +105,18 @@ it("READ_HOLDER returns the holding with the shortest time, the first other one,
   expect(call(READ_HOLDER, ["lock:a"], "other")).toBe("held -1 mine");
 });
 
-describe("the core's ACQUIRE_FENCED", () => {
+const fence = (token: string, ttl = "90000000") => ["fence", token, "fenceTtl", ttl];
+
+describe("the core's ACQUIRE with fencing", () => {
   const keys = [...both, "fence:a", "fence:b"];
-  const bound = "10000000";
+  const proposal = (token: string) => [...fence(token), "bound", "10000000"];
   const fences = (node: ReturnType<typeof memoryNode>) =>
     node.execute(["MGET", "fence:a", "fence:b"]);
 
-  it("ACQUIRE_FENCED sets all keys, and stores a candidate that is above all fences", () => {
+  it("ACQUIRE with fencing sets all keys, and stores a candidate that is above all fences", () => {
     const { node, call } = lockNode();
     node.execute(["SET", "fence:b", "999999"]);
-    expect(call(ACQUIRE_FENCED, keys, "mine", "10000", "1000000", "90000000", bound)).toBe(1);
+    expect(call(ACQUIRE, keys, "mine", "10000", ...proposal("1000000"))).toBe(1);
     expect(node.dump()).toEqual({
       "lock:a": { value: "mine", remainingMs: 10_000 },
       "lock:b": { value: "mine", remainingMs: 10_000 },
@@ -123,66 +125,66 @@ describe("the core's ACQUIRE_FENCED", () => {
     });
   });
 
-  it("ACQUIRE_FENCED stores no candidate that is equal to a fence or below it, and returns that fence", () => {
+  it("ACQUIRE with fencing stores no candidate that is equal to a fence or below it, and returns that fence", () => {
     const { node, call } = lockNode();
     node.execute(["SET", "fence:b", "1000000"]);
-    const reply = call(ACQUIRE_FENCED, keys, "mine", "10000", "1000000", "90000000", bound);
+    const reply = call(ACQUIRE, keys, "mine", "10000", ...proposal("1000000"));
     expect(reply).toBe("fence 1000000");
     expect(fences(node)).toEqual([null, "1000000"]);
     expect(node.execute(["GET", "lock:a"])).toBe("mine");
   });
 
   it.each(["11000001", "9007199254740993", "1e+21", "-9000001"])(
-    "ACQUIRE_FENCED stores no candidate that is too far from the node's time, and returns that time: %s",
+    "ACQUIRE with fencing stores no candidate that is too far from the node's time, and returns that time: %s",
     (candidate) => {
       const { node, call } = lockNode();
-      const reply = call(ACQUIRE_FENCED, keys, "mine", "10000", candidate, "90000000", bound);
+      const reply = call(ACQUIRE, keys, "mine", "10000", ...proposal(candidate));
       expect(reply).toBe("fence 1000000");
       expect(fences(node)).toEqual([null, null]);
     },
   );
 
-  it("ACQUIRE_FENCED writes all digits of large numbers", () => {
+  it("ACQUIRE with fencing writes all digits of large numbers", () => {
     const { clock, call } = lockNode();
     clock.now = 1_760_000_000_000.5;
-    const argv = ["mine", "10000", "1", "90000000", bound];
-    expect(call(ACQUIRE_FENCED, keys, ...argv)).toBe("fence 1760000000000500");
+    const argv = ["mine", "10000", ...proposal("1")];
+    expect(call(ACQUIRE, keys, ...argv)).toBe("fence 1760000000000500");
   });
 
-  it("ACQUIRE_FENCED touches no fence if a key has another holder", () => {
+  it("ACQUIRE with fencing touches no fence if a key has another holder", () => {
     const { node, call } = lockNode();
     call(ACQUIRE, ["lock:b"], "other", "1000");
-    const argv = ["mine", "10000", "1000000", "90000000", bound];
-    expect(call(ACQUIRE_FENCED, keys, ...argv)).toBe("held 1000 other");
+    const argv = ["mine", "10000", ...proposal("1000000")];
+    expect(call(ACQUIRE, keys, ...argv)).toBe("held 1000 other");
     expect(fences(node)).toEqual([null, null]);
   });
 
-  it("ACQUIRE_FENCED does not claim to have stored an equal candidate when it is repeated", () => {
+  it("ACQUIRE with fencing does not claim to have stored an equal candidate when it is repeated", () => {
     const { clock, node, call } = lockNode();
-    const argv = ["mine", "10000", "1000000", "90000000", bound];
-    call(ACQUIRE_FENCED, keys, ...argv);
+    const argv = ["mine", "10000", ...proposal("1000000")];
+    call(ACQUIRE, keys, ...argv);
     const dump = node.dump();
-    expect(call(ACQUIRE_FENCED, keys, ...argv)).toBe("again 1000000");
+    expect(call(ACQUIRE, keys, ...argv)).toBe("again 1000000");
     expect(node.dump()).toEqual(dump);
     clock.now += 1;
-    expect(call(ACQUIRE_FENCED, keys, ...argv)).toBe("again 1000000");
+    expect(call(ACQUIRE, keys, ...argv)).toBe("again 1000000");
     expect(node.execute(["PTTL", "fence:a"])).toBe(89_999_999);
   });
 
-  it("ACQUIRE_FENCED raises fences without a limit for a repair, each by itself and whatever the time is", () => {
+  it("REPAIR raises fences without a limit, each by itself and whatever the time is", () => {
     const { node, call } = lockNode();
     call(ACQUIRE, ["lock:a"], "mine", "10000");
     node.execute(["SET", "fence:a", "6000000000"]);
-    expect(call(ACQUIRE_FENCED, keys, "mine", "10000", "5000000000", "90000000")).toBe("again");
+    expect(call(REPAIR, keys, "mine", "10000", ...fence("5000000000"))).toBe("again");
     expect(node.execute(["GET", "lock:b"])).toBe("mine");
     expect(fences(node)).toEqual(["6000000000", "5000000000"]);
   });
 
-  it("ACQUIRE_FENCED changes nothing if a fence is not a number", () => {
+  it("ACQUIRE with fencing changes nothing if a fence is not a number", () => {
     const { node, call } = lockNode();
     node.execute(["SET", "fence:b", "theirs"]);
-    const argv = ["mine", "10000", "1000000", "90000000", bound];
-    expect(() => call(ACQUIRE_FENCED, keys, ...argv)).toThrow(/^ERR /);
+    const argv = ["mine", "10000", ...proposal("1000000")];
+    expect(() => call(ACQUIRE, keys, ...argv)).toThrow(/^ERR /);
     expect(node.execute(["EXISTS", "lock:a"])).toBe(0);
   });
 });
@@ -194,23 +196,23 @@ describe("the core's EXTEND with fencing", () => {
     const { node, call } = lockNode();
     call(ACQUIRE, both, "mine", "1000");
     node.execute(["SET", "fence:b", "43", "PX", "50"]);
-    expect(call(EXTEND, keys, "mine", "3000", "42", "90000000")).toBe(1);
+    expect(call(EXTEND, keys, "mine", "3000", ...fence("42"))).toBe(1);
     expect(node.dump()).toEqual({
       "lock:a": { value: "mine", remainingMs: 3_000 },
       "lock:b": { value: "mine", remainingMs: 3_000 },
       "fence:a": { value: "42", remainingMs: 90_000_000 },
       "fence:b": { value: "43", remainingMs: 90_000_000 },
     });
-    expect(call(EXTEND, keys, "mine", "3000", "41", "80000000")).toBe(1);
+    expect(call(EXTEND, keys, "mine", "3000", ...fence("41", "80000000"))).toBe(1);
     expect(node.dump()).toMatchObject({ "fence:a": { value: "42", remainingMs: 90_000_000 } });
   });
 
   it("EXTEND with fencing touches no fence if a key is missing or has another holder", () => {
     const { node, call } = lockNode();
     call(ACQUIRE, ["lock:a"], "mine", "1000");
-    expect(call(EXTEND, keys, "mine", "3000", "42", "90000000")).toBe(0);
+    expect(call(EXTEND, keys, "mine", "3000", ...fence("42"))).toBe(0);
     call(ACQUIRE, ["lock:b"], "other", "1000");
-    expect(call(EXTEND, keys, "mine", "3000", "42", "90000000")).toBe("held 1000 other");
+    expect(call(EXTEND, keys, "mine", "3000", ...fence("42"))).toBe("held 1000 other");
     expect(node.execute(["EXISTS", "fence:a", "fence:b"])).toBe(0);
   });
 });

@@ -19,6 +19,7 @@ const LAYERS = [
   "waiting",
   "quorum",
   "nodes",
+  "lua",
   "base",
   "runtime",
 ];

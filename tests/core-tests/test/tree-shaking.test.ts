@@ -44,6 +44,11 @@ it("a program that imports only the lock contains none of the rest", async () =>
   for (const mark of Object.values(MARKS)) expect(bundle).not.toContain(mark);
 });
 
+it("the code of the line is in a bundle once, however many scripts include it", async () => {
+  const bundle = await buildBundle("Redlock", "ReadWriteLock", "Semaphore");
+  expect(bundle.split("local function acquireInLine")).toHaveLength(2);
+});
+
 it.each(Object.entries(MARKS))(
   "a program that imports %s contains its mark",
   async (name, mark) => {

@@ -1,16 +1,10 @@
 import { type Command, type RedisNode, Semaphore } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { FIND_LINE_SIZES } from "../lua/scripts.generated.ts";
 import { MOST_PERMITS, permitBase } from "./permit-names.ts";
 
 const TIME_LIMIT_MS = 1_000;
-
-/** KEYS: the line for each number of permits. Reply: `sizes`, and after a space each number whose line exists. */
-const FIND_SIZES = `local reply = 'sizes'
-for size, key in ipairs(KEYS) do
-  if type(redis.pcall('GET', key)) == 'string' then reply = reply .. ' ' .. size end
-end
-return reply`;
 
 /** Counts the waiters of a semaphore. They stand in one line for each number of permits that a client has. */
 export async function countPermitWaiters(
@@ -29,7 +23,7 @@ export async function countPermitWaiters(
 /** Returns the numbers of permits that a node has a line for, or none if it fails. */
 async function findSizes(node: RedisNode, lines: readonly string[]): Promise<readonly number[]> {
   const keys = lines.map((line) => lineKey(line, node));
-  const command: Command = ["EVAL", FIND_SIZES, String(keys.length), ...keys];
+  const command: Command = ["EVAL", FIND_LINE_SIZES.lua, String(keys.length), ...keys];
   const reply = await askNode(node, command, keys[0] as string, TIME_LIMIT_MS).catch(() => "");
   return String(reply).split(" ").slice(1).map(Number);
 }

@@ -1,15 +1,10 @@
 import { type Command, type Inspection, type RedisNode, Semaphore } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { FIND_LAST_PERMIT } from "../lua/scripts.generated.ts";
 import { MOST_PERMITS, permitBase } from "./permit-names.ts";
 
 const TIME_LIMIT_MS = 1_000;
-
-/** KEYS: the permits. Reply: the place of the last one that somebody holds, or 0. */
-const FIND_LAST = `for place = #KEYS, 1, -1 do
-  if redis.call('GET', KEYS[place]) then return place end
-end
-return 0`;
 
 /** Finds the permits of a semaphore that are or may be held. The servers do not know how many permits there are. */
 export async function findPermits(
@@ -18,7 +13,7 @@ export async function findPermits(
 ): Promise<readonly Inspection[]> {
   const base = `${settings.keyPrefix ?? "lock:"}${permitBase(name)}`;
   const keys = Array.from({ length: MOST_PERMITS }, (_, permit) => `${base}#${permit}`);
-  const command: Command = ["EVAL", FIND_LAST, String(keys.length), ...keys];
+  const command: Command = ["EVAL", FIND_LAST_PERMIT.lua, String(keys.length), ...keys];
   const findLast = (node: RedisNode): Promise<number> =>
     askNode(node, command, `${base}#0`, TIME_LIMIT_MS).then(Number, (error) =>
       /NOPERM/.test(error.message) ? 0 : -1,

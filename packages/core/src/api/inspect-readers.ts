@@ -2,8 +2,8 @@ import type { Engine } from "../acquire/engine.ts";
 import type { Settings } from "../base/settings.ts";
 import { type Holder, quorumSize } from "../base/tally.ts";
 import { parseVote } from "../base/vote.ts";
+import { READER_LIST } from "../lua/scripts.generated.ts";
 import { readerKeys } from "../primitives/reader/reader.ts";
-import { LIST_READERS } from "../primitives/reader/reader-scripts.ts";
 import { needsEveryVote, runOnAllNodes } from "../quorum/broadcast.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 
@@ -41,7 +41,7 @@ export async function inspectReaders(
     nodeGroup,
     settings,
     (node) => ({
-      lua: LIST_READERS,
+      script: READER_LIST,
       keys: readerKeys(node, key),
       args: [separator],
       parse,

@@ -52,7 +52,7 @@ export async function inspect(
     engine.nodeGroup,
     settings,
     (node) => ({
-      ...engine.lines.wrap(node, mutex.read(node, contents), lines ?? mutex.lines, "count"),
+      ...engine.lines.addVisit(node, mutex.read(node, contents), { lines: lines ?? mutex.lines }),
       isRepeatable: true,
     }),
     needsEveryVote,

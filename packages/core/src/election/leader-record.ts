@@ -4,6 +4,7 @@ import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { findHolder, isComplete, quorumSize, type Tally } from "../base/tally.ts";
 import { readDenial, type Vote } from "../base/vote.ts";
+import { ELECTION_READ_LEADER, ELECTION_WRITE_RECORD } from "../lua/scripts.generated.ts";
 import { siblingKey } from "../nodes/sibling-keys.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { HeldLock } from "../waiting/held-lock.ts";
@@ -11,26 +12,6 @@ import type { Leader } from "./election-types.ts";
 
 /** The prefix that makes a lock's key the key of its leader's record. */
 const RECORD_PREFIX = "term-0lqh:";
-
-/**
- * Writes a leader's record, if the lock is still the leader's. So a late command cannot replace the record of the next
- * leader. Leaves the key alone if it contains something else than `<token> <term>`.
- *
- * KEYS: lock, record. ARGV: value of the lock, record, ttl ms (0 deletes it). Reply: 1 (done) or 0.
- */
-export const RECORD = `if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
-local old = redis.call('GET', KEYS[2]) or ' 0'
-local space = old:find(' ', 1, true)
-if not space or not tonumber(old:sub(space + 1)) or old:find(':', 1, true) then return 0 end
-redis.call('SET', KEYS[2], ARGV[2])
-redis.call('PEXPIRE', KEYS[2], ARGV[3])
-return 1`;
-
-/** KEYS: lock, record. Reply: the holder, a line feed and the record, or '' if the lock is free. */
-export const LEADER = `local held = redis.call('GET', KEYS[1])
-if not held then return '' end
-local left = redis.call('PTTL', KEYS[1])
-return 'held ' .. left .. ' ' .. held .. '\\n' .. (redis.call('GET', KEYS[2]) or '')`;
 
 export const recordKeys = (node: RedisNode, key: string): readonly string[] => [
   key,
@@ -45,7 +26,7 @@ export function writeRecord({ token, claim }: HeldLock, ttlMs: number): void {
   const { nodeGroup, settings, primitive, value, fence } = claim;
   const args = [value, `${token} ${fence}`, String(ttlMs)];
   const broadcast = runOnAllNodes(nodeGroup, settings, (node) => ({
-    lua: RECORD,
+    script: ELECTION_WRITE_RECORD,
     keys: recordKeys(node, primitive.key),
     args,
     // The work begins now, so the record must not wait for a second round trip.
@@ -64,7 +45,7 @@ export async function readLeader(
     engine.nodeGroup,
     settings,
     (node) => ({
-      lua: LEADER,
+      script: ELECTION_READ_LEADER,
       keys: recordKeys(node, settings.keyPrefix + name),
       args: [],
       isRepeatable: true,

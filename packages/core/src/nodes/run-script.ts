@@ -2,7 +2,7 @@ import type { Command, RedisNode, SendOptions } from "../base/redis-node.ts";
 import { type FailedVote, parseVote, type Vote } from "../base/vote.ts";
 import { formatValue } from "../runtime/format-value.ts";
 import type { CommandOptions } from "./command-options.ts";
-import { type ScriptCall, scriptSha, scriptText } from "./script.ts";
+import type { Script, ScriptCall } from "./script.ts";
 
 /** Receives a node's vote. `isResent` says that the node did not know the script, so it was sent a second time. */
 export type OnVote = (vote: Vote, isResent?: boolean) => void;
@@ -20,11 +20,11 @@ export function requestVote(
   onVote: OnVote,
   isResent?: boolean,
 ): void {
-  const { lua, keys, args } = call;
-  const sendsText = call.sendsText || options.needsText(lua);
+  const { script, keys, args } = call;
+  const sendsText = call.sendsText || options.needsText(script.lua);
   const command: Command = [
     sendsText ? "EVAL" : "EVALSHA",
-    sendsText ? scriptText(lua) : scriptSha(lua),
+    sendsText ? script.lua : script.sha,
     String(keys.length),
     ...keys,
     ...args,
@@ -74,14 +74,14 @@ function plainGrantedVote(node: RedisNode): Vote {
 /** Runs a script on one key, and resolves with its reply. Sends its text if the node does not know it. */
 export function runScript(
   node: RedisNode,
-  lua: string,
+  script: Script,
   args: readonly string[],
   options: SendOptions,
 ): Promise<unknown> {
-  return sendCommand(node, ["EVALSHA", scriptSha(lua), "1", options.key, ...args], options).catch(
+  return sendCommand(node, ["EVALSHA", script.sha, "1", options.key, ...args], options).catch(
     (error) => {
       if (!isUnknownScript(toError(error))) throw error;
-      return sendCommand(node, ["EVAL", scriptText(lua), "1", options.key, ...args], options);
+      return sendCommand(node, ["EVAL", script.lua, "1", options.key, ...args], options);
     },
   );
 }

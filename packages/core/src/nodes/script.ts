@@ -1,9 +1,15 @@
 import type { parseVote } from "../base/vote.ts";
-import { sha1 } from "../runtime/sha1.ts";
+
+/** A file of the folder `lua`, with its includes. */
+export interface Script {
+  /** The SHA-1 by which EVALSHA calls it. */
+  readonly sha: string;
+  readonly lua: string;
+}
 
 /** A script with its keys and arguments. The first argument is the value that the keys have if they are ours. */
 export interface ScriptCall {
-  readonly lua: string;
+  readonly script: Script;
   readonly keys: readonly string[];
   readonly args: readonly string[];
   /** For scripts with replies of their own. */
@@ -18,30 +24,6 @@ export interface ScriptCall {
   readonly fallback?: (error: Error) => ScriptCall | undefined;
 }
 
-/** Remembers the results of a function on scripts, so that commands do not build or hash their text again. */
-export function memoize(create: (lua: string) => string): (lua: string) => string {
-  const results = new Map<string, string>();
-  return (lua) => results.get(lua) ?? (results.set(lua, create(lua)).get(lua) as string);
-}
-
-/**
- * Begins every script. Scripts are put together from parts, which share these variables:
- *
- * - `ahead`: how many free keys an acquisition has to leave to others. If it gets none because of that, it replies 0.
- * - `taken`: set by a part that finds a holder, to the number of the resource.
- * - `freed`: set by a release after which a waiter can have the lock.
- * - `writerBehind`: whether a writer stands behind this reader in the line.
- * - `permits`: set by the acquisition of a permit, to the number of permits that it asks for.
- */
-const PRELUDE = "local ahead, taken, freed, writerBehind, permits = 0\n";
-
-/** The text that a node gets. */
-export const scriptText = (lua: string): string => PRELUDE + lua;
-
-/** The SHA-1 by which EVALSHA calls a script. */
-export const scriptSha: (lua: string) => string = memoize((lua) => sha1(scriptText(lua)));
-
-/** Reads the node's clock into `time`. Some services do not allow that. */
-export const READ_TIME = `local time = redis.pcall('TIME')
-if time.err then return redis.error_reply('NOPERM TIME is not allowed in scripts') end
-`;
+/** The options that make a script publish on these channels (`lua/include/publish.lua`). */
+export const publishOptions = (channels: readonly string[]): readonly string[] =>
+  channels.flatMap((channel) => ["publish", channel]);

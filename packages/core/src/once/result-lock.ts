@@ -6,14 +6,17 @@ import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { parseVote, type Vote } from "../base/vote.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
-import type { ScriptCall } from "../nodes/script.ts";
+import { ONCE_ACQUIRE, ONCE_EXTEND, ONCE_STORE } from "../lua/scripts.generated.ts";
+import type { Script, ScriptCall } from "../nodes/script.ts";
 import { siblingKey } from "../nodes/sibling-keys.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import type { Claim } from "../quorum/claim.ts";
 import type { Contents, Primitive } from "../quorum/primitive.ts";
 import { MAX_GROWTH } from "../waiting/backoff.ts";
 import { Records, type ResultRecord } from "./records.ts";
-import { type Grants, STORE, withRecord } from "./result-scripts.ts";
+
+/** When a node may grant the lock. Otherwise it only reads the record, and denies the lock. */
+type Grants = "always" | "without result" | "never";
 
 /** The prefix that makes a lock's key the key of its record. */
 const RECORD_PREFIX = "result-00gd0:";
@@ -84,7 +87,7 @@ export class ResultLock {
     const [token, nowMs] = [claim.fence as number, this.nowMs];
     const goneMs = Math.max(Math.max(untilMs, nowMs) + tailMs, this.records.goneMs);
     const text = `${token} ${Math.floor(goneMs - untilMs)} ${payload}`;
-    const args = [`${token}`, text, `${Math.ceil(goneMs - nowMs)}`];
+    const args = ["token", `${token}`, "record", text, "recordTtl", `${Math.ceil(goneMs - nowMs)}`];
     this.#proposals.set(claim.value, { record: { token, payload, untilMs, goneMs }, args });
     this.#lastProposer = claim;
     return token;
@@ -130,7 +133,8 @@ export class ResultLock {
       label: "once",
       acquire: (...args) => this.#ask(grants, ...args),
       // A second round for the fencing token may reach another majority.
-      extend: (node, contents, ms) => this.#withRecord(node, mutex.extend(node, contents, ms)),
+      extend: (node, contents, ms) =>
+        this.#readingRecord(ONCE_EXTEND, node, mutex.extend(node, contents, ms)),
       repair: (...args) => mutex.repair(...args),
       read: (node, contents) => mutex.read(node, contents),
       release: (node, contents, ms) =>
@@ -140,20 +144,22 @@ export class ResultLock {
 
   #ask(grants: Grants, node: RedisNode, contents: Contents, ms: number): ScriptCall {
     this.#onAsk(this.records);
-    return this.#withRecord(node, this.#mutex.acquire(node, contents, ms), grants);
+    const call = this.#readingRecord(ONCE_ACQUIRE, node, this.#mutex.acquire(node, contents, ms));
+    return { ...call, args: [...call.args, "grants", grants] };
   }
 
-  #withRecord(
-    node: RedisNode,
-    { lua, keys, args }: ScriptCall,
-    grants: Grants = "always",
-  ): ScriptCall {
+  /** Builds the call of a script that takes the keys and arguments of a call of the mutex, and also reads the record. */
+  #readingRecord(script: Script, node: RedisNode, { keys, args }: ScriptCall): ScriptCall {
     return {
-      lua: withRecord(lua),
-      keys: [...keys, siblingKey(node, RECORD_PREFIX, this.#mutex.key)],
-      args: [...args, grants],
+      script,
+      keys: [...keys, this.#recordKey(node)],
+      args,
       parse: (...reply) => this.#parse(...reply),
     };
+  }
+
+  #recordKey(node: RedisNode): string {
+    return siblingKey(node, RECORD_PREFIX, this.#mutex.key);
   }
 
   /** Keeps the record out of the vote, which events and errors show. */
@@ -175,9 +181,9 @@ export class ResultLock {
     const proposal = this.#proposals.get(contents.value);
     return (
       proposal && {
-        lua: STORE,
+        script: ONCE_STORE,
         isSecret: true,
-        keys: this.#withRecord(node, this.#mutex.read(node, contents)).keys,
+        keys: [...this.#mutex.read(node, contents).keys, this.#recordKey(node)],
         args: [contents.value, "0", ...proposal.args],
         parse: (name, text, value) => {
           if (text === "stored") this.records.add(name, proposal.record);

@@ -7,7 +7,7 @@ import { CommandOptions } from "../nodes/command-options.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { SUSPECTED } from "../nodes/node-health.ts";
 import { failedVote, type OnVote, requestVote } from "../nodes/run-script.ts";
-import type { ScriptCall } from "../nodes/script.ts";
+import { publishOptions, type ScriptCall } from "../nodes/script.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { shortLived } from "../runtime/short-lived.ts";
 import type { Broadcast, BroadcastRequest } from "./broadcast.ts";
@@ -200,7 +200,8 @@ export class Claim implements Contents, ReleasedKeys {
       this,
       keepMs,
     );
-    return publishes ? { ...call, args: [...call.args, ...this.#asked.channels] } : call;
+    if (!publishes) return call;
+    return { ...call, args: [...call.args, ...publishOptions(this.#asked.channels)] };
   }
 
   /**

@@ -1,7 +1,7 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import { quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
-import type { ScriptCall } from "../nodes/script.ts";
+import type { Script, ScriptCall } from "../nodes/script.ts";
 import { siblingKey } from "../nodes/sibling-keys.ts";
 import type { Contents } from "./primitive.ts";
 
@@ -33,24 +33,33 @@ export class FencingTokenSource {
   }
 }
 
-/**
- * A script's call for keys that may have fences. With fencing, the keys of the fences follow those of the lock. The
- * arguments are the value, `ms`, and with fencing the token, the fences' TTL, and for a proposal its bound.
- */
+/** Builds a call for keys that may have fences. With fencing, adds their keys and options (`lua/include/fences.lua`). */
 export function callWithFences(
-  lua: string,
+  script: Script,
   keys: readonly string[],
   node: RedisNode,
   { value, fence }: Contents,
   ms: number,
-  isProposal = false,
 ): ScriptCall {
-  if (fence === undefined) return { lua, keys, args: [value, String(ms)] };
+  if (fence === undefined) return { script, keys, args: [value, String(ms)] };
   return {
-    lua,
+    script,
     keys: [...keys, ...keys.map((key) => siblingKey(node, FENCE_PREFIX, key))],
-    args: [value, ms, fence, ms + FENCE_OUTLIVES_MS, ...(isProposal ? [BOUND_US] : [])].map(String),
+    args: [value, String(ms), "fence", String(fence), "fenceTtl", String(ms + FENCE_OUTLIVES_MS)],
   };
+}
+
+/** The same for an acquisition, whose fencing token is only a proposal (`lua/include/acquire-keys.lua`). */
+export function callWithProposal(
+  script: Script,
+  keys: readonly string[],
+  node: RedisNode,
+  contents: Contents,
+  ms: number,
+): ScriptCall {
+  const call = callWithFences(script, keys, node, contents, ms);
+  if (contents.fence === undefined) return call;
+  return { ...call, args: [...call.args, "bound", String(BOUND_US)] };
 }
 
 /** Whether a majority has stored the proposed token. */

@@ -39,13 +39,16 @@ export interface Primitive {
   /** After which part of the TTL it is extended automatically, instead of a third. */
   readonly extendAt?: number;
 
-  /** Sets the keys for `ms`, if more than `ahead` are free. Does nothing if it has run before. */
+  /**
+   * Sets the keys for `ms`. Does nothing if it has run before. The engine adds the options of the restart guard and of
+   * the line to its arguments (`lua/include/arguments.lua`).
+   */
   readonly acquire: BuildCall;
   /** Sets the keys of a lease for `ms` if they are free, even if others wait. */
   readonly repair: BuildCall;
   /** Lets the keys live for at least `ms`. */
   readonly extend: BuildCall;
-  /** Deletes the keys, or lets them expire after `ms`. Publishes on the channels that are added to its arguments. */
+  /** Deletes the keys, or lets them expire after `ms`. The engine adds the options `publish` and of the line. */
   readonly release: BuildCall;
   /** Reads who holds the keys. */
   readonly read: BuildCall;

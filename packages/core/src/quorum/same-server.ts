@@ -1,6 +1,7 @@
 import { roundTimeoutMs } from "../base/settings.ts";
 import { isComplete } from "../base/tally.ts";
 import type { Vote, VotesByNode } from "../base/vote.ts";
+import { NODES_COMPARE } from "../lua/scripts.generated.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { failedVote, isRefusal, type OnVote, requestVote } from "../nodes/run-script.ts";
 import { Broadcast, type BroadcastRequest } from "./broadcast.ts";
@@ -10,10 +11,6 @@ import type { KeyStates } from "./key-states.ts";
  * A server that is asked under its second name has the keys already. The same happens if a driver sends a command twice.
  * To tell one from the other, every node is asked to set a test key to a value of its own.
  */
-
-/** KEYS: the test key. ARGV: value, ttl ms. Reply: the value that the key has now, as its holder. */
-export const COMPARE = `redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2], 'NX')
-return 'held 0 ' .. redis.call('GET', KEYS[1])`;
 
 /** Starts a round in which a server has only one vote, however many nodes lead to it. */
 export function broadcastToSeparateServers(
@@ -113,7 +110,12 @@ function compare(
     send: (node, index, onVote, options) =>
       requestVote(
         node,
-        { lua: COMPARE, keys: [testKey], args: [`:${index}`, `${ttlMs}`], sendsText: true },
+        {
+          script: NODES_COMPARE,
+          keys: [testKey],
+          args: [`:${index}`, `${ttlMs}`],
+          sendsText: true,
+        },
         options,
         onVote,
       ),

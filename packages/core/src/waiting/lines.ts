@@ -1,13 +1,14 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import { type LineStatus, readDenial, type Vote } from "../base/vote.ts";
+import { PROCESS_ID_WIDTH } from "../lua/scripts.generated.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { isCrossSlot, isForbidden } from "../nodes/run-script.ts";
 import type { ScriptCall } from "../nodes/script.ts";
-import { lineChannel, lineKey } from "../nodes/sibling-keys.ts";
+import { lineKey } from "../nodes/sibling-keys.ts";
 import { quote } from "../runtime/format-value.ts";
 import { sha1 } from "../runtime/sha1.ts";
 import { shortLived } from "../runtime/short-lived.ts";
-import { type LineAction, lineScript, parseLineVote } from "./line-script.ts";
+import { parseLineVote, type Visit, visitOptions } from "./visit.ts";
 
 /** How many refused lines are remembered. Forgetting them costs a command each. */
 const MOST_REFUSED = 1_000;
@@ -32,7 +33,7 @@ export class Lines {
 
   /** What the lines call this process. It is derived from the first token that waits. */
   identify(token: string): string {
-    this.#processId ??= (this.#number + sha1(token)).slice(0, 12);
+    this.#processId ??= (this.#number + sha1(token)).slice(0, PROCESS_ID_WIDTH);
     return this.#processId;
   }
 
@@ -45,34 +46,22 @@ export class Lines {
     warnings.print("line", `waiters are not served in order: ${node.name} refuses the key ${key}`);
   }
 
-  /** Puts lines around a call. If the node refuses their keys, the call goes without them. */
-  wrap(
-    node: RedisNode,
-    call: ScriptCall,
-    lines: readonly string[],
-    action: LineAction,
-    ms = 0,
-    name = "w",
-    wakeUp = false,
-  ): ScriptCall {
-    if (this.#refused.size > 0 && this.#refused.has(node.name + lines)) return call;
+  /** Adds the keys and options of a visit to a call. If the node refuses those keys, the call goes without them. */
+  addVisit(node: RedisNode, call: ScriptCall, visit: Visit): ScriptCall {
+    const { lines } = visit;
+    const isRefused = this.#refused.size > 0 && this.#refused.has(node.name + lines);
+    if (lines.length === 0 || isRefused) return call;
     const { parse } = call;
     const keys = [...call.keys];
     for (const line of lines) keys.push(lineKey(node, line));
-    let { args } = call;
-    if (lines.length === 0) args = [...args, "lines 0"];
-    else if (lines.length > 1 || action !== "take" || name !== "w") {
-      const channel = wakeUp ? lineChannel(node, lines[0] as string) : "";
-      args = [...args, action, `${Math.ceil(ms)}`, name, channel, `lines ${lines.length}`];
-    }
     return shortLived({
       isSecret: call.isSecret,
-      lua: lineScript(call.lua),
+      script: call.script,
       keys,
-      args,
+      args: [...call.args, ...visitOptions(node, visit)],
       parse: parse ? (name, text, value) => parseLineVote(name, text, value, parse) : parseLineVote,
       fallback: (error) => {
-        if (lines.length === 0 || !(isCrossSlot(error) || isForbidden(error))) return undefined;
+        if (!isCrossSlot(error) && !isForbidden(error)) return undefined;
         if (this.#refused.size >= MOST_REFUSED) this.#refused.clear();
         this.#refused.add(node.name + lines);
         return call;

@@ -1,16 +1,14 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LineStatus } from "../base/vote.ts";
+import { LINE_LEAVE, TICKET_WIDTH } from "../lua/scripts.generated.ts";
 import type { ScriptCall } from "../nodes/script.ts";
 import { lineChannel } from "../nodes/sibling-keys.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { Primitive, WrapCall } from "../quorum/primitive.ts";
 import { FREE_MS, LONGEST_VISIT_MS, SLACK_MS } from "./constants.ts";
-import type { LineAction } from "./line-script.ts";
 import { type Lines, nextTicket } from "./lines.ts";
-
-/** A script that does nothing by itself, and lets the line call the next waiter. */
-export const LEAVE = "return 0";
+import type { Visit } from "./visit.ts";
 
 /** The place of one call in a line on the nodes. A call for several resources stands in one line at a time. */
 export class Place {
@@ -40,30 +38,35 @@ export class Place {
 
   /** Whether it has a ticket of its own, and has not gone first. */
   get hasWaited(): boolean {
-    return Number(this.#ticket.slice(0, 12)) > 0;
+    return Number(this.#ticket.slice(0, TICKET_WIDTH)) > 0;
   }
 
   /** The channels on which the nodes call this waiter. There are several only if their clients have different prefixes. */
   get channels(): readonly string[] {
     const { nodes } = this.#lines.nodeGroup;
     const line = this.#primitive.lines[this.#resource ?? 0] as string;
-    const processId = this.#ticket.slice(12);
+    const processId = this.#ticket.slice(TICKET_WIDTH);
     return [...new Set(nodes.map((node) => `${lineChannel(node, line)}:${processId}`))];
   }
 
   /** Lets an acquisition wait for those ahead. Also renews the entry, so a waiter that was dropped returns to its place. */
   take(node: RedisNode, call: ScriptCall): ScriptCall {
-    return this.#wrap(node, call, "take", this.#slackMs);
+    if (this.hasTicket) return this.#visit(node, call, { slackMs: this.#slackMs });
+    // The usual command is the first one of a writer for one resource. It stays short, so it wakes nobody.
+    const lines = this.#ownLines;
+    const isUsual = lines.length === 1 && !this.#isReader;
+    return isUsual ? this.#lines.addVisit(node, call, { lines }) : this.#visit(node, call, {});
   }
 
-  /** Ignores the line. Uses its script all the same, because the nodes are likely to know that one. */
-  pass(node: RedisNode, call: ScriptCall): ScriptCall {
-    return this.#lines.wrap(node, call, [], "take");
+  /** Lets an acquisition ignore the line. */
+  pass(_: RedisNode, call: ScriptCall): ScriptCall {
+    return call;
   }
 
   /** Returns to the line of a node whose grant is undone. */
   undo(node: RedisNode, call: ScriptCall): ScriptCall {
-    return this.#isWaiting && this.hasTicket ? this.#wrap(node, call, "undo", this.#slackMs) : call;
+    if (!this.#isWaiting || !this.hasTicket) return call;
+    return this.#visit(node, call, { action: "undo", slackMs: this.#slackMs });
   }
 
   /**
@@ -81,7 +84,8 @@ export class Place {
       (isWantedHere || this.hasTicket) &&
       random.uniform() * FREE_MS < freeShare * paceMs;
     if (capacity === 1 && !this.hasTicket && !pauses) return undefined;
-    return (node, call) => this.#wrap(node, call, pauses ? "pause" : "leave", Math.max(1, paceMs));
+    const action = pauses ? "pause" : "leave";
+    return (node, call) => this.#visit(node, call, { action, heldMs: Math.max(1, paceMs) });
   }
 
   /** Goes before all that have a ticket, because another task of this process has waited for it. */
@@ -118,15 +122,16 @@ export class Place {
   }
 
   #takeTicket(ticket: number, token: string): void {
-    this.#ticket = String(ticket).padStart(12, "0").slice(-12) + this.#lines.identify(token);
+    const digits = String(ticket).padStart(TICKET_WIDTH, "0").slice(-TICKET_WIDTH);
+    this.#ticket = digits + this.#lines.identify(token);
   }
 
   #leave(): void {
     if (!this.hasTicket) return;
     const { nodeGroup } = this.#lines;
-    const call = { lua: LEAVE, keys: [this.#primitive.key], args: [""] };
+    const call = { script: LINE_LEAVE, keys: [this.#primitive.key], args: ["", "0"] };
     const broadcast = runOnAllNodes(nodeGroup, this.#settings, (node) =>
-      this.#wrap(node, call, "leave", 0),
+      this.#visit(node, call, { action: "leave" }),
     );
     nodeGroup.background.track(broadcast.complete(), this.#settings.waitUntil);
     this.#ticket = "";
@@ -136,18 +141,28 @@ export class Place {
     return Math.min(SLACK_MS + 2 * this.#roundTripMs, LONGEST_VISIT_MS);
   }
 
-  #wrap(node: RedisNode, call: ScriptCall, action: LineAction, ms: number): ScriptCall {
-    const { lines, capacity } = this.#primitive;
-    const at = this.#resource;
-    const name = this.#ticket + (capacity < Infinity ? "w" : "r");
-    return this.#lines.wrap(
-      node,
-      call,
-      at === undefined ? lines : lines.slice(at, at + 1),
-      action,
-      ms,
-      name,
-      this.#settings.wakeUp,
-    );
+  get #isReader(): boolean {
+    return this.#primitive.capacity === Infinity;
+  }
+
+  /** The line in which it stands, or all lines until it has chosen one. */
+  get #ownLines(): readonly string[] {
+    const { lines } = this.#primitive;
+    return this.#resource === undefined ? lines : lines.slice(this.#resource, this.#resource + 1);
+  }
+
+  /** Adds this waiter's visit to a call. */
+  #visit(
+    node: RedisNode,
+    call: ScriptCall,
+    details: Pick<Visit, "action" | "heldMs" | "slackMs">,
+  ): ScriptCall {
+    return this.#lines.addVisit(node, call, {
+      lines: this.#ownLines,
+      waiter: this.#ticket,
+      isReader: this.#isReader,
+      wakesUp: this.#settings.wakeUp,
+      ...details,
+    });
   }
 }

@@ -1,22 +1,12 @@
-import type { BuildCall } from "../core.ts";
+import type { BuildCall, Script } from "../core.ts";
+import {
+  MUTEX_ACQUIRE,
+  MUTEX_REFRESH,
+  MUTEX_REMOVE,
+  MUTEX_RESTORE,
+  MUTEX_UNDO,
+} from "../lua/scripts.generated.ts";
 import { describeKey, type HolderPrimitive } from "./primitive.ts";
-
-/* KEYS: the lock. ARGV: token, timeout ms, identifier. */
-
-const ACQUIRE = `if redis.call('SET', KEYS[1], ARGV[1], 'PX', ARGV[2], 'NX') then return 1 end
-local value = redis.call('GET', KEYS[1])
-return value == ARGV[1] and 'again' or 'held -1 ' .. value`;
-
-const UNDO = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0";
-
-const IF_OURS = `local value = redis.call('GET', KEYS[1])
-if value ~= ARGV[1] and value ~= ARGV[3] then return 0 end
-`;
-/** A server without memory refuses SET, but not PEXPIRE. */
-const REFRESH = `${IF_OURS}if value == ARGV[3] then return redis.call('PEXPIRE', KEYS[1], ARGV[2]) end
-return redis.call('SET', KEYS[1], ARGV[3], 'PX', ARGV[2]) and 1`;
-const REMOVE = `${IF_OURS}return redis.call('DEL', KEYS[1])`;
-const RESTORE = "return redis.call('SET', KEYS[1], ARGV[3], 'PX', ARGV[2], 'NX') and 1 or 0";
 
 /**
  * A key whose value is the identifier. An attempt sets it to a token of its own, which the first extension replaces.
@@ -24,20 +14,20 @@ const RESTORE = "return redis.call('SET', KEYS[1], ARGV[3], 'PX', ARGV[2], 'NX')
  */
 export function createMutex(key: string, identifier: string): HolderPrimitive {
   const build =
-    (lua: string): BuildCall =>
+    (script: Script): BuildCall =>
     (_, { value }, ms) => ({
-      lua,
+      script,
       keys: [key],
       args: [value, `${ms}`, identifier],
       sendsText: true,
     });
   return {
     ...describeKey(key),
-    acquire: build(ACQUIRE),
+    acquire: build(MUTEX_ACQUIRE),
     confirm: (lease) => lease.extender.extend().then(() => true),
-    extend: build(REFRESH),
-    repair: build(RESTORE),
-    release: build(UNDO),
-    remove: build(REMOVE),
+    extend: build(MUTEX_REFRESH),
+    repair: build(MUTEX_RESTORE),
+    release: build(MUTEX_UNDO),
+    remove: build(MUTEX_REMOVE),
   };
 }

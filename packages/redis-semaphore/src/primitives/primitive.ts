@@ -1,4 +1,5 @@
 import type { BuildCall, LeaseState, Primitive } from "../core.ts";
+import { PING } from "../lua/scripts.generated.ts";
 
 /** The lock of one holder, in the data format of redis-semaphore. */
 export interface HolderPrimitive extends Primitive {
@@ -21,8 +22,7 @@ export const describeKey = (key: string): Description => ({
   queues: [],
   lines: [],
   capacity: 1,
-  // Only shows that a server answers.
-  read: () => ({ lua: "return 0", keys: [key], args: [] }),
+  read: () => ({ script: PING, keys: [key], args: [] }),
 });
 
 /** Takes a lock over by refreshing it. If that fails, it stays with its holder. */

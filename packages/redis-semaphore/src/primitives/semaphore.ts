@@ -4,10 +4,17 @@ import {
   type LeaseState,
   quorumSize,
   runOnAllNodes,
+  type Script,
   type Vote,
 } from "../core.ts";
+import {
+  SEMAPHORE_ADD,
+  SEMAPHORE_LIST,
+  SEMAPHORE_REFRESH,
+  SEMAPHORE_REMOVE,
+  SEMAPHORE_RESTORE,
+} from "../lua/scripts.generated.ts";
 import { describeKey, type HolderPrimitive } from "./primitive.ts";
-import { ADD, LIST, REFRESH, REMOVE, RESTORE } from "./semaphore-scripts.ts";
 
 /**
  * The members of a holder in a semaphore: one for each of its permits.
@@ -29,8 +36,8 @@ export function createSemaphore(
   const keys = [key, timeoutsKey(key, keyPrefix)];
   const args = [`${timeoutMs}`, `${limit}`, ...members];
   const build =
-    (lua: string, sendsText = true): BuildCall =>
-    () => ({ lua, keys, args, sendsText });
+    (script: Script, sendsText = true): BuildCall =>
+    () => ({ script, keys, args, sendsText });
 
   async function isWithinLimit({ nodeGroup, settings, lock }: LeaseState): Promise<boolean> {
     const total = nodeGroup.nodes.length;
@@ -41,7 +48,7 @@ export function createSemaphore(
       return { node, outcome: "granted" };
     };
     const round = runOnAllNodes(nodeGroup, settings, (node) => ({
-      ...build(LIST, false)(node, lock.claim, settings.ttlMs),
+      ...build(SEMAPHORE_LIST, false)(node, lock.claim, settings.ttlMs),
       parse,
     }));
     return round.until((tally) => {
@@ -58,12 +65,12 @@ export function createSemaphore(
   return {
     ...describeKey(key),
     ignoresToken: true,
-    acquire: build(ADD, false),
+    acquire: build(SEMAPHORE_ADD, false),
     confirm: isWithinLimit,
-    extend: build(REFRESH),
-    repair: build(RESTORE),
-    release: build(REMOVE),
-    remove: build(REMOVE),
+    extend: build(SEMAPHORE_REFRESH),
+    repair: build(SEMAPHORE_RESTORE),
+    release: build(SEMAPHORE_REMOVE),
+    remove: build(SEMAPHORE_REMOVE),
   };
 }
 

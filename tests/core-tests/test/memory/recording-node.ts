@@ -1,13 +1,11 @@
 import type { Clock, Command, RedisNode, SendOptions } from "@redlatch/core";
 import { type MemoryNode, memoryNode, type WallClock } from "@redlatch/testing";
 import {
+  EXAMINE,
   findScriptKind,
   SCRIPTS,
   type ScriptKind,
 } from "../../../../packages/core/test/scripts.ts";
-
-/** What the restart guard asks a node that abstains; sent as text, as it is rare. */
-const EXAMINE = /^local marker, setup, span = KEYS/;
 
 /** Which script of the core a command runs; `other` for plain commands. */
 export type CommandKind = ScriptKind | "other";
@@ -65,7 +63,7 @@ function commandKind([name, script]: Command): CommandKind {
   if (name !== "EVALSHA" && name !== "EVAL") return "other";
   const kind = findScriptKind([name, script ?? ""]);
   if (kind) return kind;
-  if (EXAMINE.test(script ?? "")) return "other";
+  if (script === EXAMINE.lua) return "other";
   throw new Error(`a script that the core's scripts.ts does not have: ${script}`);
 }
 

@@ -212,9 +212,7 @@ it("a process with wakeUp: false subscribes to nothing, and its releases notify 
 const listChannels = (setup: TestSetup): string[][] =>
   setup
     .sent("release")
-    .map(({ command }) =>
-      command.slice(Number(command[2]) + 5, command.includes("leave") ? -5 : undefined),
-    )
+    .map(({ command }) => command.filter((_, at) => command[at - 1] === "publish"))
     .filter((subscriptions) => subscriptions.length > 0);
 
 it("a subscription ends a second after the last waiting call, and at once on close", async () => {

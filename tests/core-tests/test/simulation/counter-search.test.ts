@@ -54,7 +54,7 @@ describe("two leaders after a failover", () => {
     expect(lua.split(rule)).toHaveLength(2);
     return lua.replace(rule, instead);
   };
-  const anonymous = without(RULES.ask, " and redis.call('HGET', KEYS[1], 'id') == ARGV[1]");
+  const anonymous = without(RULES.ask, " and redis.call('HGET', key, 'id') == id");
   const overlaps = (course: Course): boolean => course.overlaps.length > 0;
   const isForGood = (course: Course): boolean => course.leaders > 1;
 
@@ -71,7 +71,7 @@ describe("two leaders after a failover", () => {
   });
 
   it("two processes lead at once after a failover with the published pattern, which has neither, and for good", async () => {
-    const ask = without(anonymous, "n > last", "n >= last");
+    const ask = without(anonymous, "count > lastCount", "count >= lastCount");
     expect(await find({ ask, options: { officeDelayMs: 0 } }, isForGood)).toBeDefined();
   });
 });

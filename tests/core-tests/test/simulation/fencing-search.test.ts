@@ -37,13 +37,13 @@ describe("faults that the search finds", () => {
     search(offsets, { ...RULES, ...changed }, 14).violation;
 
   it("a later holder can get no larger token if an equal candidate counts as stored", () => {
-    const rule = "fence >= tonumber(ARGV[3])";
-    const acquire = without(RULES.acquire, rule, "fence > tonumber(ARGV[3])");
+    const rule = "largest >= proposal";
+    const acquire = without(RULES.acquire, rule, "largest > proposal");
     expect(found({ acquire }, [1, 1])).toBeDefined();
   });
 
   it("a later holder can get no larger token if nodes do not compare a candidate with their fence", () => {
-    const acquire = without(RULES.acquire, "far or fence >= tonumber(ARGV[3])", "far");
+    const acquire = without(RULES.acquire, "isFar or largest >= proposal", "isFar");
     expect(found({ acquire }, [1, 0])).toBeDefined();
   });
 
@@ -52,8 +52,8 @@ describe("faults that the search finds", () => {
   });
 
   it("a later holder can get no larger token if a token is stored on nodes that another client holds", () => {
-    const rule = "return 'held ' .. redis.call('PTTL', key) .. ' ' .. held";
-    const extend = without(RULES.extend, rule, "mine = mine + 1");
+    const rule = "return ours, 'held ' .. redis.call('PTTL', key) .. ' ' .. holder, number";
+    const extend = without(RULES.extend, rule, "ours = ours + 1");
     expect(found({ extend }, [0, 1])).toBeDefined();
   });
 

@@ -1,11 +1,11 @@
 import { memoryNode } from "@redlatch/testing";
 import { parseVote, type Vote } from "../../../../packages/core/src/base/vote.ts";
 import {
-  callWithFences,
+  callWithProposal,
   isStoredByQuorum,
   nextTokenAbove,
 } from "../../../../packages/core/src/quorum/fencing-token.ts";
-import { ACQUIRE_FENCED, EXTEND, RELEASE } from "../../../../packages/core/test/scripts.ts";
+import { ACQUIRE, EXTEND, RELEASE } from "../../../../packages/core/test/scripts.ts";
 
 /** What a search runs: the core's Lua, unless a rule is switched off. */
 export interface Rules {
@@ -20,7 +20,7 @@ export interface Rules {
 }
 
 export const RULES: Rules = {
-  acquire: ACQUIRE_FENCED.lua,
+  acquire: ACQUIRE.lua,
   extend: EXTEND.lua,
   storesFirst: true,
   forgets: false,
@@ -215,7 +215,7 @@ class Executor {
     if (holder !== undefined) memory.execute(["SET", "lock", String(holder), "PX", "1000"]);
     if (before.fence > 0) memory.execute(["SET", "fence", String(before.fence)]);
     const value = String(client);
-    const { args } = callWithFences("", [], memory, { value, fence }, TTL_MS, kind === "acquire");
+    const { args } = callWithProposal(ACQUIRE, [], memory, { value, fence }, TTL_MS);
     const command = {
       acquire: ["EVAL", this.rules.acquire, "2", "lock", "fence", ...args],
       extend: ["EVAL", this.rules.extend, "2", "lock", "fence", ...args],

@@ -9,7 +9,7 @@ import {
   type TcpProxy,
   tcpProxy,
 } from "@redlatch/test-servers";
-import { LINE_TTL_MS } from "../../../../packages/core/src/waiting/constants.ts";
+import { LINE_TTL_MS } from "../../../../packages/core/src/lua/scripts.generated.ts";
 import { type Injected, inject, type Targets, wakeAll } from "./faults.ts";
 import { onMessage } from "./lines.ts";
 import type { Broken, ClientReport, Told } from "./messages.ts";

@@ -3,8 +3,9 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
+import { generateModule, MODULE_NAME } from "../../../../scripts/lua.mjs";
 import { findDefinitions } from "./definitions.ts";
-import { type CoreSource, type Mutation, mutate } from "./mutation.ts";
+import { type ChangedFile, type CoreSource, type Mutation, mutate } from "./mutation.ts";
 
 /** Programs for the workers, in a separate folder. */
 export interface Programs {
@@ -31,7 +32,9 @@ export class Sources {
   /** Reads all source files of the core. */
   async core(): Promise<CoreSource> {
     const root = this.path("core/src/");
-    const names = (await readdir(root, { recursive: true })).filter((name) => name.endsWith(".ts"));
+    const names = (await readdir(root, { recursive: true })).filter(
+      (name) => /\.(ts|lua)$/.test(name) && !name.endsWith(MODULE_NAME),
+    );
     const texts = await Promise.all(names.map((name) => readFile(join(root, name), "utf8")));
     const files = new Map(names.map((name, index) => [name, texts[index] as string]));
     return {
@@ -86,9 +89,18 @@ export async function buildPrograms(
   }
 }
 
+/** Returns the module of the scripts, as it is generated with a changed Lua file. */
+function regenerate({ files }: CoreSource, changed: ChangedFile): ChangedFile {
+  const luaFiles = [...new Map(files).set(changed.file, changed.text)]
+    .filter(([file]) => file.endsWith(".lua"))
+    .map(([file, text]) => [file.slice("lua/".length), text] as const);
+  return { file: `lua/${MODULE_NAME}`, text: generateModule(new Map(luaFiles)) };
+}
+
 /** An esbuild plugin that switches the rule off in the mutation's file. */
 function patching(mutation: Mutation, core: CoreSource, sources: Sources): Plugin {
-  const { file, text } = mutate(mutation, core);
+  const changed = mutate(mutation, core);
+  const { file, text } = changed.file.endsWith(".lua") ? regenerate(core, changed) : changed;
   const path = sources.path(`core/src/${file}`);
   return {
     name: "mutation",

@@ -13,7 +13,7 @@ export interface Mutation {
   readonly world?: World | "once";
   /** For a rule that few seeds reach: what makes its case frequent. */
   readonly conditions?: Partial<SimulationOptions>;
-  /** The function, constant or method (`Class.method`) of the core that is changed. */
+  /** The function, constant or method (`Class.method`) of the core that is changed, or the path of a Lua file. */
   readonly where: string;
   /**
    * Code that occurs there exactly once. White space does not matter, and `$name` matches any name, so that the anchor
@@ -31,6 +31,12 @@ export interface CoreSource {
   readonly definitions: readonly Definition[];
 }
 
+/** A file of the core with another text. */
+export interface ChangedFile {
+  readonly file: string;
+  readonly text: string;
+}
+
 /**
  * Switches off a rule. Returns the file that has changed.
  *
@@ -39,7 +45,7 @@ export interface CoreSource {
 export function mutate(
   { name, where, anchor, replacement }: Mutation,
   { files, definitions }: CoreSource,
-): { readonly file: string; readonly text: string } {
+): ChangedFile {
   const pattern = toPattern(anchor);
   const found = definitions
     .filter(({ name: defined }) => defined === where)

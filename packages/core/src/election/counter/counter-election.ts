@@ -2,6 +2,7 @@ import { QuorumUnreachableError } from "../../base/errors.ts";
 import { checkNodes, type RedisNode } from "../../base/redis-node.ts";
 import { normalizeResources } from "../../base/validate.ts";
 import { keyValue } from "../../base/vote.ts";
+import { COUNTER_ELECTION_READ_LEADER } from "../../lua/scripts.generated.ts";
 import { Warnings } from "../../nodes/warnings.ts";
 import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
 import { BaseElection } from "../base-election.ts";
@@ -12,7 +13,6 @@ import {
   type CounterSettings,
   resolveCounter,
 } from "./counter-options.ts";
-import { READ_LEADER } from "./counter-scripts.ts";
 import { CounterTerm } from "./counter-term.ts";
 
 /**
@@ -72,7 +72,9 @@ export class CounterElection extends BaseElection {
    * @throws QuorumUnreachableError (QUORUM_UNREACHABLE) if the node does not answer.
    */
   async leader(): Promise<Leader | null> {
-    const { id, ageMs, term, remainingMs } = await this.#counterNode.run(READ_LEADER);
+    const { id, ageMs, term, remainingMs } = await this.#counterNode.run(
+      COUNTER_ELECTION_READ_LEADER,
+    );
     if (!id || ageMs < this.#settings.officeDelayMs) return null;
     return { candidateId: id.slice(id.indexOf(":") + 1), term, remainingMs };
   }

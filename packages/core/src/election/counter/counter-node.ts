@@ -3,6 +3,7 @@ import type { RedisNode } from "../../base/redis-node.ts";
 import { voteTimeoutMs } from "../../base/settings.ts";
 import { CommandOptions } from "../../nodes/command-options.ts";
 import { failedVote, replyText, runScript, timeoutError } from "../../nodes/run-script.ts";
+import type { Script } from "../../nodes/script.ts";
 import { afterTimeout } from "../../runtime/clock.ts";
 import type { CounterSettings } from "./counter-options.ts";
 
@@ -41,7 +42,7 @@ export class CounterNode {
    * @throws QuorumUnreachableError if there is no usable answer in time.
    */
   async run(
-    script: string,
+    script: Script,
     args: readonly string[] = [],
     onLateReply: () => void = () => {},
   ): Promise<CounterReply> {

@@ -1,12 +1,12 @@
 import { LeaseLostError, type QuorumUnreachableError } from "../../base/errors.ts";
 import { deadlineAfter, remainingMs } from "../../base/validity.ts";
+import { COUNTER_ELECTION_CAMPAIGN, COUNTER_ELECTION_RESIGN } from "../../lua/scripts.generated.ts";
 import { isForbidden, unsupportedError } from "../../nodes/run-script.ts";
 import { type Instant, readClocks } from "../../runtime/clock.ts";
 import type { LeaderTerm } from "../base-election.ts";
 import { Renewal } from "../renewal.ts";
 import type { CounterNode } from "./counter-node.ts";
 import type { CounterSettings } from "./counter-options.ts";
-import { CAMPAIGN, RESIGN } from "./counter-scripts.ts";
 
 /**
  * A term of a {@link CounterElection}: from the attempt to be elected until the resignation. Each one has an id of its
@@ -100,7 +100,7 @@ export class CounterTerm implements LeaderTerm {
   }
 
   async #resign(): Promise<void> {
-    await this.#counterNode.run(RESIGN, [this.#id]).catch(this.#report);
+    await this.#counterNode.run(COUNTER_ELECTION_RESIGN, [this.#id]).catch(this.#report);
   }
 
   /** Increments the count to be elected or renewed. Never rejects, and resolves within the node's timeout. */
@@ -110,7 +110,7 @@ export class CounterTerm implements LeaderTerm {
     const isFirst = this.#lastCount === "0";
     try {
       const { own, term, id } = await this.#counterNode.run(
-        CAMPAIGN,
+        COUNTER_ELECTION_CAMPAIGN,
         [this.#id, this.#lastCount, String(termMs)],
         // The late command may have been executed after the resignation.
         () => this.#isOver && this.#resign(),

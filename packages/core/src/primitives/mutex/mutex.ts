@@ -1,9 +1,15 @@
 import type { RedisNode } from "../../base/redis-node.ts";
 import type { Settings } from "../../base/settings.ts";
+import {
+  MUTEX_ACQUIRE,
+  MUTEX_EXTEND,
+  MUTEX_READ,
+  MUTEX_RELEASE,
+  MUTEX_REPAIR,
+} from "../../lua/scripts.generated.ts";
 import type { ScriptCall } from "../../nodes/script.ts";
-import { callWithFences } from "../../quorum/fencing-token.ts";
+import { callWithFences, callWithProposal } from "../../quorum/fencing-token.ts";
 import type { Contents, Primitive } from "../../quorum/primitive.ts";
-import { acquireScript, EXTEND, READ_HOLDER, RELEASE } from "./mutex-scripts.ts";
 
 /** A lock with one holder, on one or several resources. Each has a key that contains the holder's value. */
 export class MutexPrimitive implements Primitive {
@@ -23,22 +29,22 @@ export class MutexPrimitive implements Primitive {
   }
 
   acquire(node: RedisNode, contents: Contents, ms: number): ScriptCall {
-    return callWithFences(acquireScript(contents), this.#keys, node, contents, ms, true);
+    return callWithProposal(MUTEX_ACQUIRE, this.#keys, node, contents, ms);
   }
 
   repair(node: RedisNode, contents: Contents, ms: number): ScriptCall {
-    return callWithFences(acquireScript(contents), this.#keys, node, contents, ms);
+    return callWithFences(MUTEX_REPAIR, this.#keys, node, contents, ms);
   }
 
   extend(node: RedisNode, contents: Contents, ms: number): ScriptCall {
-    return callWithFences(EXTEND, this.#keys, node, contents, ms);
+    return callWithFences(MUTEX_EXTEND, this.#keys, node, contents, ms);
   }
 
   release(_: RedisNode, { value }: Contents, ms: number): ScriptCall {
-    return { lua: RELEASE, keys: this.#keys, args: [value, String(ms)] };
+    return { script: MUTEX_RELEASE, keys: this.#keys, args: [value, String(ms)] };
   }
 
   read(node: RedisNode, contents: Contents): ScriptCall {
-    return callWithFences(READ_HOLDER, this.#keys, node, contents, 0);
+    return callWithFences(MUTEX_READ, this.#keys, node, contents, 0);
   }
 }

@@ -1,11 +1,10 @@
 import type { Settings } from "../../base/settings.ts";
-import type { GrantedVote } from "../../base/vote.ts";
+import { addToDenial, type GrantedVote, parseVote, type Vote } from "../../base/vote.ts";
+import { PERMIT_ACQUIRE, PERMIT_RELEASE } from "../../lua/scripts.generated.ts";
 import { isCrossSlot } from "../../nodes/run-script.ts";
-import { callWithFences } from "../../quorum/fencing-token.ts";
+import { callWithProposal } from "../../quorum/fencing-token.ts";
 import type { Primitive } from "../../quorum/primitive.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
-import { acquireScript } from "../mutex/mutex-scripts.ts";
-import { acquireAnyPermit, parsePermitVote, RELEASE_ANY_PERMIT } from "./permit-scripts.ts";
 
 /** How many permits a call asks for first. With half of them taken, one call in a thousand has to ask for all. */
 const SAMPLE_SIZE = 10;
@@ -59,13 +58,13 @@ function anyOf(permits: Permits, order: readonly number[], isRetry = false): Pri
     queues,
     lines: queues,
     acquire: (node, contents, ms) => ({
-      ...callWithFences(acquireAnyPermit(acquireScript(contents)), keys, node, contents, ms, true),
+      ...callWithProposal(PERMIT_ACQUIRE, keys, node, contents, ms),
       parse: parsePermitVote,
     }),
     repair: (...args) => first.repair(...args),
     extend: (...args) => first.extend(...args),
     read: (...args) => first.read(...args),
-    release: (_, { value }, ms) => ({ lua: RELEASE_ANY_PERMIT, keys, args: [value, String(ms)] }),
+    release: (_, { value }, ms) => ({ script: PERMIT_RELEASE, keys, args: [value, String(ms)] }),
     narrow,
     retry(votes) {
       if (votes.some((vote) => vote.outcome === "failed" && isCrossSlot(vote.cause)))
@@ -101,4 +100,13 @@ function oneByOne(permits: Permits, permit: number, asked: number): Primitive {
       };
     },
   };
+}
+
+/** Converts a reply of `lua/permit/acquire.lua` to a vote. Its prefix is the granted permit, or a hash of the holders. */
+function parsePermitVote(node: string, text: string, value: string): Vote {
+  const [, prefix, reply = text] = /^(\w+)\/(.+)$/s.exec(text) ?? [];
+  const vote = parseVote(node, reply, value);
+  return vote.outcome === "granted"
+    ? { ...vote, choice: Number(prefix) - 1 }
+    : addToDenial(vote, { id: prefix });
 }

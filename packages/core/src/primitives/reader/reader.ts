@@ -1,8 +1,15 @@
 import type { RedisNode } from "../../base/redis-node.ts";
 import type { Settings } from "../../base/settings.ts";
+import {
+  READER_ACQUIRE,
+  READER_EXTEND,
+  READER_READ,
+  READER_RELEASE,
+  READER_REPAIR,
+} from "../../lua/scripts.generated.ts";
+import type { Script } from "../../nodes/script.ts";
 import { siblingKey } from "../../nodes/sibling-keys.ts";
 import type { BuildCall, Primitive } from "../../quorum/primitive.ts";
-import { ACQUIRE_SHARED, EXTEND_SHARED, READ_READER, RELEASE_SHARED } from "./reader-scripts.ts";
 
 const READERS_PREFIX = "readers-1bd48:";
 const WAITING_PREFIX = "waiting-a5bc8:";
@@ -21,12 +28,8 @@ export const waitingKey = (node: RedisNode, key: string): string =>
 export function createReader(name: string, { keyPrefix }: Settings): Primitive {
   const key = keyPrefix + name;
   const build =
-    (lua: string, yieldsToWriters?: boolean): BuildCall =>
-    (node, { value }, ms) => ({
-      lua,
-      keys: readerKeys(node, key).concat(yieldsToWriters ? waitingKey(node, key) : []),
-      args: [value, String(ms)],
-    });
+    (script: Script): BuildCall =>
+    (node, { value }, ms) => ({ script, keys: readerKeys(node, key), args: [value, String(ms)] });
   return {
     resources: Object.freeze([name]),
     key,
@@ -35,10 +38,14 @@ export function createReader(name: string, { keyPrefix }: Settings): Primitive {
     lines: [key],
     capacity: Infinity,
     label: "a read lock",
-    acquire: build(ACQUIRE_SHARED, true),
-    repair: build(ACQUIRE_SHARED),
-    extend: build(EXTEND_SHARED),
-    release: build(RELEASE_SHARED),
-    read: build(READ_READER),
+    acquire: (node, { value }, ms) => ({
+      script: READER_ACQUIRE,
+      keys: [...readerKeys(node, key), waitingKey(node, key)],
+      args: [value, String(ms)],
+    }),
+    repair: build(READER_REPAIR),
+    extend: build(READER_EXTEND),
+    release: build(READER_RELEASE),
+    read: build(READER_READ),
   };
 }

@@ -1,10 +1,11 @@
 import type { HolderDelay } from "../../acquire/wait-policy.ts";
 import { roundTimeoutMs, type Settings } from "../../base/settings.ts";
+import { READER_ANNOUNCE_WRITER } from "../../lua/scripts.generated.ts";
 import type { NodeGroup } from "../../nodes/node-group.ts";
 import { requestVote } from "../../nodes/run-script.ts";
+import { publishOptions } from "../../nodes/script.ts";
 import { Broadcast } from "../../quorum/broadcast.ts";
 import { waitingKey } from "./reader.ts";
-import { ANNOUNCE_WRITER } from "./reader-scripts.ts";
 
 /** Keeps readers out that ignore the line, while a writer waits for those inside: `tryAcquire`, and older versions. */
 export class WriterAnnouncement {
@@ -35,7 +36,7 @@ export class WriterAnnouncement {
   #send(ms: number, channels: readonly string[] = []): void {
     const key = this.#lockKey;
     this.#value ??= this.#settings.random.token();
-    const args = [this.#value, String(Math.ceil(ms)), ...channels];
+    const args = [this.#value, String(Math.ceil(ms)), ...publishOptions(channels)];
     this.#last = new Broadcast(this.#nodeGroup, {
       key,
       settings: this.#settings,
@@ -44,7 +45,7 @@ export class WriterAnnouncement {
         if (!node.ordered) await this.#last?.voteFrom(index);
         requestVote(
           node,
-          { lua: ANNOUNCE_WRITER, keys: [key, waitingKey(node, key)], args },
+          { script: READER_ANNOUNCE_WRITER, keys: [key, waitingKey(node, key)], args },
           options,
           onVote,
         );

@@ -1,6 +1,5 @@
 import type { NodeReply } from "../../redis/memory-node.ts";
 import type { MessageKind } from "../faults/fault.ts";
-import { isLine } from "../nodes/node-lines.ts";
 import { isMarker } from "../nodes/restart-guard.ts";
 import type { Scripts } from "./scripts.ts";
 
@@ -33,7 +32,7 @@ export interface Message {
 /** Reads the keys and the token of a command. */
 export function parseCommand(
   command: readonly string[],
-  { kinds, guarded, examining }: Scripts,
+  { examining }: Scripts,
 ): Pick<Message, "keys" | "fences" | "fence" | "token"> {
   if (!command[0]?.startsWith("EVAL")) {
     const keys = command.slice(1, 2).filter((key) => !isMarker(key));
@@ -42,24 +41,26 @@ export function parseCommand(
   const script = command[1] as string;
   if (examining.has(script)) return { keys: [], fences: [], fence: undefined, token: "" };
   const count = Number(command[2]);
-  const isGuarded = guarded.has(script);
-  const [, named] = /^lines (\d+)$/.exec(command.at(-1) as string) ?? [];
-  const lineArgs = named ? (named === "0" ? 1 : 5) : 0;
-  const lines = command.slice(3, 3 + count).filter(isLine).length;
-  // If there are more arguments after the value and its TTL, they are the fence and its TTL.
-  const more = command.length - count - (isGuarded ? 7 : 5) - lineArgs;
-  const isFenced = /acquire|extend|look/.test(kinds.get(script) ?? "") && more > 0;
-  // Half of these keys are fences.
-  const own = count - lines - (isGuarded ? 1 : 0);
-  const locks = isFenced ? own / 2 : own;
-  const value = command[3 + count] ?? "";
+  const [value = "", , ...rest] = command.slice(3 + count);
+  const fence = findOption(rest, "fence");
+  const lines = Number(findOption(rest, "lines") ?? 0);
+  const markers = findOption(rest, "guard") ? 1 : 0;
+  // With fencing, half of these keys are fences.
+  const own = count - lines - markers;
+  const locks = fence ? own / 2 : own;
   const colon = value.indexOf(":");
   return {
     keys: command.slice(3, 3 + locks),
     fences: command.slice(3 + locks, 3 + own),
-    fence: isFenced ? Number(command[5 + count]) : undefined,
+    fence: fence ? Number(fence) : undefined,
     token: colon < 0 ? value : value.slice(0, colon),
   };
+}
+
+/** The options of a script follow its value and its TTL, as pairs of a name and a value. */
+function findOption(options: readonly string[], name: string): string | undefined {
+  for (let at = 0; at < options.length; at += 2) if (options[at] === name) return options[at + 1];
+  return undefined;
 }
 
 /** Returns the TTL in a command, in milliseconds. It follows the keys and the value. */

@@ -1,27 +1,65 @@
+import { createHash } from "node:crypto";
+import { fileURLToPath } from "node:url";
 import { startServers } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { acquire } from "../../../../../packages/core/src/acquire/acquire.ts";
 import { NamedLock } from "../../../../../packages/core/src/api/named-lock.ts";
 import { Redlock } from "../../../../../packages/core/src/api/redlock.ts";
 import type { BuildCall, Primitive } from "../../../../../packages/core/src/quorum/primitive.ts";
+import { expand, readLuaFiles } from "../../../../../scripts/lua.mjs";
 import { connect } from "../harness/ioredis.ts";
 
-const FIND_HOLDER = `local held = redis.call('HGET', KEYS[1], 'holder')
-local left = redis.call('PTTL', KEYS[1])
-if held and held ~= ARGV[1] then
-  taken = 1
-  return 'held ' .. left .. ' ' .. held
-end
+const FIND_HOLDER = `local key, value, ms = KEYS[1], ARGV[1], ARGV[2]
+local holder, leftMs = redis.call('HGET', key, 'holder'), redis.call('PTTL', key)
+local held = holder and 'held ' .. leftMs .. ' ' .. holder
 `;
+
+const SET_KEY = `${FIND_HOLDER}
+local function setKey(ahead)
+  if holder == value then return 'again' end
+  if holder then return held, 1 end
+  if ahead > 0 then return 0 end
+  redis.call('HSET', key, 'holder', value)
+  return redis.call('PEXPIRE', key, ms)
+end`;
+
+const ACQUIRE = `${SET_KEY}
+--- @include arguments
+--- @include restart-guard
+--- @include line
+local options = readOptions(ARGV)
+local keys = splitKeys(KEYS, options)
+local function acquire(ahead)
+  return acquireWithGuard(keys.marker, options, ahead, setKey)
+end
+local visit = readVisit(keys.lines, options)
+if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
+return acquireInLine(visit, acquire, 1)`;
+
+const RELEASE = `${FIND_HOLDER}
+--- @include arguments
+--- @include line
+local options = readOptions(ARGV)
+local reply = holder == value and redis.call('PEXPIRE', key, ms) or 0
+local visit = readVisit(splitKeys(KEYS, options).lines, options)
+if visit.needsLine then releaseInLine(visit, reply, reply == 1 and ms == '0') end
+return reply`;
+
+const EXTEND = `${FIND_HOLDER}
+if holder ~= value then return held or 0 end
+return redis.call('PEXPIRE', key, math.max(leftMs, tonumber(ms)))`;
+
+const coreFiles = readLuaFiles(
+  fileURLToPath(new URL("../../../../../packages/core/src/lua", import.meta.url)),
+);
 
 /** A kind that the core does not know: a lock that keeps its holder in a hash. */
 function createHashLock(key: string): Primitive {
-  const build =
-    (lua: string): BuildCall =>
-    (_, { value }, ms) => ({ lua: FIND_HOLDER + lua, keys: [key], args: [value, String(ms)] });
-  const set = build(`if held then return 'again' elseif ahead > 0 then return 0 end
-    redis.call('HSET', KEYS[1], 'holder', ARGV[1])
-    return redis.call('PEXPIRE', KEYS[1], ARGV[2])`);
+  function build(source: string): BuildCall {
+    const lua = expand(new Map([...coreFiles, ["new.lua", source]]), "new.lua");
+    const script = { lua, sha: createHash("sha1").update(lua).digest("hex") };
+    return (_, { value }, ms) => ({ script, keys: [key], args: [value, String(ms)] });
+  }
   return {
     key,
     resources: [key],
@@ -29,12 +67,11 @@ function createHashLock(key: string): Primitive {
     queues: [key],
     lines: [key],
     capacity: 1,
-    acquire: set,
-    repair: set,
-    extend: build("return redis.call('PEXPIRE', KEYS[1], math.max(left, ARGV[2]))"),
-    release: build(`freed = held and ARGV[2] == '0'
-      return redis.call('PEXPIRE', KEYS[1], ARGV[2])`),
-    read: build("return held and 'held ' .. left .. ' ' .. held or ''"),
+    acquire: build(ACQUIRE),
+    repair: build(`${SET_KEY}\nreturn setKey(0)`),
+    extend: build(EXTEND),
+    release: build(RELEASE),
+    read: build(`${FIND_HOLDER}return held or ''`),
   };
 }
 

@@ -30,7 +30,7 @@ export const ACQUIRING: readonly Mutation[] = [
     // A node grants a lock only if no key has another holder.
     name: "set if absent",
     violates: ["backing", "exclusion"],
-    where: "ACQUIRE",
+    where: "lua/include/set-keys.lua",
     anchor: ", 'NX') then return 1 end",
     replacement: ") then return 1 end",
   },
@@ -38,17 +38,17 @@ export const ACQUIRING: readonly Mutation[] = [
     // A repeated command is granted again if the key contains its token.
     name: "idempotency per token",
     violates: ["agreement"],
-    where: "ACQUIRE",
-    anchor: "return mine > 0 and 'again' or 1",
-    replacement: "return mine > 0 and 0 or 1",
+    where: "lua/include/set-keys.lua",
+    anchor: "return $ours > 0 and 'again' or 1",
+    replacement: "return $ours > 0 and 0 or 1",
   },
   {
     // A repeated command does not change the TTL of a key that contains its token.
     name: "a repeated command that keeps the TTL",
     violates: ["agreement", "backing", "exclusion"],
-    where: "ACQUIRE",
-    anchor: "redis.call('SET', key, ARGV[1], 'PX', ARGV[2], 'NX')",
-    replacement: "redis.call('SET', key, ARGV[1], 'PX', ARGV[2])",
+    where: "lua/include/set-keys.lua",
+    anchor: "redis.call('SET', key, value, 'PX', ttl, 'NX')",
+    replacement: "redis.call('SET', key, value, 'PX', ttl)",
   },
   {
     // A node that does not answer within its timeout has failed.

@@ -94,8 +94,8 @@ export const CLEARING_UP: readonly Mutation[] = [
     // A release deletes a key only if it contains the lease's token.
     name: "the compare in compare-and-delete",
     violates: ["backing", "exclusion"],
-    where: "RELEASE_KEYS",
-    anchor: "if redis.call('GET', key) == ARGV[1] then",
+    where: "lua/include/release-keys.lua",
+    anchor: "if redis.call('GET', key) == value then",
     replacement: "if redis.call('GET', key) then",
   },
   {

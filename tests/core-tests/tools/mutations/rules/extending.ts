@@ -6,8 +6,8 @@ export const EXTENDING: readonly Mutation[] = [
     // The script only raises a TTL.
     name: "extension never shortens",
     violates: ["backing", "exclusion"],
-    where: "EXTEND",
-    anchor: "if redis.call('PTTL', key) < tonumber(ARGV[2]) then",
+    where: "lua/include/extend-keys.lua",
+    anchor: "if redis.call('PTTL', key) < tonumber(ttl) then",
     replacement: "if true then",
   },
   {
@@ -22,19 +22,18 @@ export const EXTENDING: readonly Mutation[] = [
     // The script extends only keys that contain the lease's token.
     name: "extension of the client's own keys only",
     violates: ["renewal"],
-    where: "EXTEND",
-    anchor: `\${$findHolder}if mine < #KEYS then return 0 end`,
+    where: "lua/include/extend-keys.lua",
+    anchor: "if refusal or ours < #keys then return refusal or 0 end",
     replacement: "",
   },
   {
     // A node that gets a lost key again does not count as a vote for the extension.
     name: "repairs that do not count",
     violates: ["renewal"],
-    where: "EXTEND",
-    anchor: "if mine < #KEYS then return 0 end",
-    replacement: `for _, key in ipairs(KEYS) do
-  redis.call('SET', key, ARGV[1], 'PX', ARGV[2], 'NX')
-end`,
+    where: "lua/include/extend-keys.lua",
+    anchor: "if refusal or ours < #keys then return refusal or 0 end",
+    replacement:
+      "if refusal then return refusal end\nfor _, key in ipairs(keys) do redis.call('SET', key, value, 'PX', ttl, 'NX') end",
   },
   {
     // An extension needs a quorum of the configured nodes.

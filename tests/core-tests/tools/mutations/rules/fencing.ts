@@ -22,9 +22,9 @@ export const FENCING: readonly Mutation[] = [
     // A node stores a proposal only if it is above its fence, because an equal number may be somebody else's.
     name: "refusing equal fencing proposals",
     violates: ["fencing"],
-    where: "ACQUIRE_FENCED",
-    anchor: "fence >= tonumber(ARGV[3])",
-    replacement: "fence > tonumber(ARGV[3])",
+    where: "lua/include/acquire-keys.lua",
+    anchor: "$largest >= $proposal",
+    replacement: "$largest > $proposal",
   },
   {
     // The token of the second round is above every fence that the granting nodes have reported.
@@ -38,9 +38,9 @@ export const FENCING: readonly Mutation[] = [
     // A node stores no proposal that differs too much from its own time.
     name: "fencing proposals near the node's time",
     violates: ["fencing"],
-    where: "ACQUIRE_FENCED",
-    anchor: "local far = ARGV[5] and math.abs(ARGV[3] - now) > tonumber(ARGV[5])",
-    replacement: "local far = false",
+    where: "lua/include/acquire-keys.lua",
+    anchor: "math.abs($proposal - $nowUs) > $boundUs",
+    replacement: "false",
   },
   {
     // The token of the second round has to be above the proposal only if a node has stored that.
@@ -54,8 +54,8 @@ export const FENCING: readonly Mutation[] = [
     // A node stores the token of the second round only if the lock still belongs to the client.
     name: "storing a second round's fencing token only under the own lock",
     violates: ["fencing"],
-    where: "EXTEND",
-    anchor: `\${$findHolder}if mine < #KEYS then return 0 end`,
+    where: "lua/include/extend-keys.lua",
+    anchor: "if refusal or ours < #keys then return refusal or 0 end",
     replacement: "",
   },
   {
@@ -80,8 +80,8 @@ export const FENCING: readonly Mutation[] = [
     name: "the fencing token of a repair at any time",
     violates: ["fencing"],
     where: "MutexPrimitive.repair",
-    anchor: "contents, ms);",
-    replacement: "contents, ms, true);",
+    anchor: "callWithFences(MUTEX_REPAIR,",
+    replacement: "callWithProposal(MUTEX_ACQUIRE,",
   },
   {
     // The handle contains the fencing token.

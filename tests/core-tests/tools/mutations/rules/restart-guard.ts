@@ -12,9 +12,9 @@ export const RESTART_GUARD: readonly Mutation[] = [
     name: "the server's id in the restart guard's marker",
     conditions: ONE_GUARDED_NODE,
     violates: ["exclusion"],
-    where: "CHECK_MARKER",
-    anchor: "mark = setup .. id",
-    replacement: "mark = setup",
+    where: "lua/include/restart-guard.lua",
+    anchor: "marker.expected = setup .. marker.serverId",
+    replacement: "marker.expected = setup",
   },
   {
     // A node abstains until all leases that it may have granted have expired.
@@ -29,8 +29,8 @@ export const RESTART_GUARD: readonly Mutation[] = [
     // If the marker is missing, the node abstains, because it may have forgotten locks.
     name: "the restart guard without a marker",
     violates: ["exclusion"],
-    where: "CHECK_MARKER",
-    anchor: "time - known:sub(#mark + 2) or -1",
-    replacement: "time - known:sub(#mark + 2) or known == '' and math.huge or -1",
+    where: "lua/include/restart-guard.lua",
+    anchor: "stored:sub(#prefix + 1) or -1",
+    replacement: "stored:sub(#prefix + 1) or stored == '' and math.huge or -1",
   },
 ];

@@ -34,7 +34,7 @@ export const RESULTS: readonly Mutation[] = [
     name: "the fence of a result",
     world: "once",
     violates: ["result"],
-    where: "STORE",
+    where: "lua/once/store.lua",
     anchor: "fence > token or",
     replacement: "",
   },

@@ -16,8 +16,8 @@ export const SHARING: readonly Mutation[] = [
     name: "readers that a writer keeps out",
     world: "shared-locks",
     violates: ["exclusion"],
-    where: "FIND_READER",
-    anchor: "if held and held ~= 'shared' then",
+    where: "lua/include/readers.lua",
+    anchor: "if holder and holder ~= SHARED then",
     replacement: "if false then",
   },
   {
@@ -25,17 +25,18 @@ export const SHARING: readonly Mutation[] = [
     name: "a key that lives as long as the last reader",
     world: "shared-locks",
     violates: ["exclusion"],
-    where: "EXPIRE_WITH_LAST",
-    anchor: "redis.call('ZRANGE', KEYS[2], -1, -1, 'WITHSCORES')",
-    replacement: "redis.call('ZRANGE', KEYS[2], 0, 0, 'WITHSCORES')",
+    where: "lua/include/readers.lua",
+    anchor: "-1, -1, 'WITHSCORES')",
+    replacement: "0, 0, 'WITHSCORES')",
   },
   {
     // A reader that leaves deletes the lock's key only if no other reader is left.
     name: "a key that stays while readers are left",
     world: "shared-locks",
     violates: ["exclusion"],
-    where: "RELEASE_SHARED",
-    anchor: '"return 1"',
-    replacement: "\"redis.call('DEL', KEYS[1]) return 1\"",
+    where: "lua/reader/release.lua",
+    anchor: "return 1, expireWithLastReader(lock, readers, now)",
+    replacement:
+      "local isFreed = expireWithLastReader(lock, readers, now)\nredis.call('DEL', lock)\nreturn 1, isFreed",
   },
 ];

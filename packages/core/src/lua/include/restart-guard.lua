@@ -1,0 +1,67 @@
+-- A node that has restarted may have forgotten locks that it granted. With the restart guard, each node therefore has a
+-- marker without a TTL: `<setup><server id>`, followed by a space and the time of its creation while the node is in
+-- quarantine. If the marker is missing, too new or that of another server, the node abstains from new locks.
+--
+-- Options: `guard` is the setup, which is `<maxTtlMs>:` or `<maxTtlMs>-durable:`. `quarantine` is its length in ms.
+
+-- The shortest quarantine with fencing. An old token may have been 10 s ahead of the clock, and a new one may be 10 s
+-- behind. The other 10 s are for differences between the nodes' clocks.
+--- @export
+local FENCES_LOST_MS = 30000
+
+local ID_FIELD = 'master_replid:'
+local ID_LENGTH = 40
+
+-- Returns the replication ID of a master, or `unknown`. A server gets a new one at each start and at each promotion.
+-- Its run ID would take three times as long to read, and say nothing more.
+local function readServerId()
+  local info = redis.pcall('INFO', 'replication')
+  if type(info) ~= 'string' or not info:find('role:master', 1, true) then return 'unknown' end
+  local _, fieldEnd = info:find(ID_FIELD, 1, true)
+  return fieldEnd and info:sub(fieldEnd + 1, fieldEnd + ID_LENGTH) or 'unknown'
+end
+
+-- Compares the marker with what it has to be on this server. Returns:
+--
+--   stored     what the marker contains, or ''
+--   expected   what it contains after the quarantine
+--   serverId   `durable` if the marker of a durable node is in order, because the ID is not read then
+--   ageMs      for how long the quarantine has lasted: math.huge if it has ended, and -1 if it has not begun
+--   nowMs      the node's time, unless the quarantine has ended
+local function readMarker(key, setup)
+  local stored = redis.call('GET', key) or ''
+  local marker = {stored = stored, expected = setup, serverId = 'durable', ageMs = math.huge}
+  if stored == setup then return marker end
+
+  marker.serverId = readServerId()
+  marker.expected = setup .. marker.serverId
+  if stored == marker.expected then return marker end
+
+  if setup:find('durable', 1, true) then marker.expected = setup end
+  local time = redis.call('TIME')
+  marker.nowMs = time[1] * 1000 + time[2] / 1000
+  local prefix = marker.expected .. ' '
+  local hasBegun = stored:sub(1, #prefix) == prefix
+  marker.ageMs = hasBegun and marker.nowMs - stored:sub(#prefix + 1) or -1
+  return marker
+end
+
+-- Calls `acquire(ahead)` and returns its results: the reply, and the number of the key that is taken.
+--
+-- A node that abstains leaves all free keys to others. It still names a holder. If there is none, it replies with the
+-- error `UNGUARDED <server id>`.
+local function acquireWithGuard(markerKey, options, ahead, acquire)
+  if not options.guard then return acquire(ahead) end
+
+  local quarantineMs = tonumber(options.quarantine)
+  local marker = readMarker(markerKey, options.guard)
+  local abstains = marker.ageMs < quarantineMs
+  local reply, taken = acquire(abstains and math.huge or ahead)
+  if abstains and not taken then return redis.error_reply('UNGUARDED ' .. marker.serverId) end
+
+  -- The time is removed from the marker when not even the quarantine of a client with fencing can last any longer.
+  if marker.nowMs and marker.ageMs > quarantineMs + FENCES_LOST_MS then
+    redis.call('SET', markerKey, marker.expected)
+  end
+  return reply, taken
+end

@@ -1,0 +1,36 @@
+-- Takes a lock on one or several resources, unless another client holds one of them or waits ahead in the line.
+--
+-- KEYS:  the key of each resource, sorted. Then the keys of the options (include/arguments.lua).
+-- ARGV:  the value (`token` or `token:owner`) and the TTL in ms. Options: fencing, the restart guard, the line.
+-- Reply: 1, or `again` if we had the keys already. With fencing also `fence <number>` or `again <number>`.
+--        A refusal is `held <remaining ms> <value>`, or 0 if the lock is left to an earlier waiter. With a line, it
+--        begins with the status of that (include/visit.lua).
+local value, ttl = ARGV[1], ARGV[2]
+
+-- The usual command asks for one free lock that nobody waits for. It returns before Lua creates the functions below.
+local hasNoOption = #KEYS == 1
+local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
+if hasNoOption or (hasOnlyLine and not redis.pcall('GET', KEYS[2])) then
+  if redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then return 1 end
+end
+
+--- @include arguments
+--- @include acquire-keys
+--- @include restart-guard
+--- @include visit
+local options = readOptions(ARGV)
+local keys = splitKeys(KEYS, options)
+
+local function takeLock(ahead)
+  return acquireKeys(keys.own, keys.fences, value, ttl, options, ahead)
+end
+
+local function acquire(ahead)
+  return acquireWithGuard(keys.marker, options, ahead, takeLock)
+end
+
+local visit = readVisit(keys.lines, options)
+if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
+
+--- @include line
+return acquireInLine(visit, acquire, 1)

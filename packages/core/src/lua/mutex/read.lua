@@ -1,0 +1,41 @@
+-- Reads who holds the keys. Changes nothing.
+--
+-- KEYS:  the key of each resource, sorted. Then the keys of the options (include/arguments.lua).
+-- ARGV:  our value, and 0. Options: fencing, and `lines` to count the waiters.
+-- Reply: `held <remaining ms> <value>` of another holder, or with our value and the shortest TTL if all keys are ours.
+--        Otherwise ''. If there is a line, the reply begins with the status of that (include/visit.lua).
+--- @include arguments
+--- @include holder
+--- @include visit
+local value = ARGV[1]
+local options = readOptions(ARGV)
+local keys = splitKeys(KEYS, options)
+
+-- If a fence is larger than our token, another client has held the lock since, and a late command has set our key
+-- again.
+local function isOvertaken()
+  for _, key in ipairs(keys.fences) do
+    if tonumber(redis.call('GET', key) or 0) > tonumber(options.fence) then return true end
+  end
+  return false
+end
+
+-- Returns the reply, and the number of the key that another client holds.
+local function readHolder()
+  local ours, refusal, taken = findHolder(keys.own, value)
+  if refusal then return refusal, taken end
+  if ours < #keys.own or (options.fence and isOvertaken()) then return '' end
+
+  local shortestMs = math.huge
+  for _, key in ipairs(keys.own) do
+    shortestMs = math.min(shortestMs, redis.call('PTTL', key))
+  end
+  return 'held ' .. shortestMs .. ' ' .. value
+end
+
+local reply, taken = readHolder()
+local visit = readVisit(keys.lines, options)
+if not visit.needsLine then return reply end
+
+--- @include line
+return inspectLine(visit, reply, taken)

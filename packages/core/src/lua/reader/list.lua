@@ -1,0 +1,22 @@
+-- Lists the readers.
+--
+-- KEYS:  the lock and its readers.
+-- ARGV:  a separator that no value contains.
+-- Reply: `readers`, and after a separator `<remaining ms> <value>` for each of them.
+--        If a writer holds the lock: `held <remaining ms> <its value>`.
+--- @include readers
+local lock, readers = KEYS[1], KEYS[2]
+local separator = ARGV[1]
+
+local now, failure = readTimeMs()
+if not now then return failure end
+local refusal = findWriter(lock, readers, now)
+if refusal then return refusal end
+
+local parts = {'readers'}
+local valuesAndExpiries = redis.call('ZRANGE', readers, 0, -1, 'WITHSCORES')
+for at = 1, #valuesAndExpiries, 2 do
+  local value, expiresAt = valuesAndExpiries[at], valuesAndExpiries[at + 1]
+  parts[#parts + 1] = string.format('%.0f ', expiresAt - now) .. value
+end
+return table.concat(parts, separator)

@@ -1,0 +1,12 @@
+-- Deletes the keys that contain the lock's value.
+--
+-- KEYS:  the resources.
+-- ARGV:  the value of the lock.
+-- Reply: the number of deleted keys.
+local value = ARGV[1]
+
+local deleted = 0
+for _, key in ipairs(KEYS) do
+  if redis.call('GET', key) == value then deleted = deleted + redis.call('DEL', key) end
+end
+return deleted
