@@ -71,8 +71,12 @@ function compileMethodCall(
   const self = compileExpression(base.base, scope);
   const args = compileList(argumentNodes, scope);
   const label = describeOperand(base.base, scope);
+  let methodOfStrings: LuaValue;
   const findMethod = (value: LuaValue) => {
-    if (typeof value === "string") return stringMethod(name, line);
+    if (typeof value === "string") {
+      methodOfStrings ??= stringMethod(name, line);
+      return methodOfStrings;
+    }
     if (value instanceof LuaTable) return value.get(name);
     throw operandError("index", label, value, line);
   };

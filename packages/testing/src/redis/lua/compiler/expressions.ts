@@ -73,7 +73,14 @@ export function compileList(nodes: readonly Expression[], scope: FunctionScope):
   }
   const singles = compileSingles(nodes.slice(0, -1), scope);
   const rest = compileCall(last, scope);
-  return (frame) => singles(frame).concat(rest(frame));
+  // `concat` takes several times as long.
+  return (frame) => {
+    const values = singles(frame);
+    const result = rest(frame);
+    if (Array.isArray(result)) values.push(...result);
+    else values.push(result);
+    return values;
+  };
 }
 
 /** Compiles a list of expressions, each of which returns one value. */

@@ -14,13 +14,9 @@ export function compileFunction(node: FunctionDeclaration, outer: FunctionScope)
   });
   const body = compileBody(node.body, scope);
   const { origins } = scope;
-  return (creator) => {
-    const upvalues = origins.map((origin) =>
-      origin.kind === "local"
-        ? (creator.slots[origin.slot] as Cell)
-        : creator.upvalues[origin.index]!,
-    );
-    const call: LuaFunction = (args, host) => {
+  const createFunction =
+    (upvalues: readonly Cell[]): LuaFunction =>
+    (args, host) => {
       const frame = new Frame(scope.size, upvalues, host);
       for (let index = 0; index < parameters.length; index++) {
         const { slot, inCell } = parameters[index]!;
@@ -28,7 +24,17 @@ export function compileFunction(node: FunctionDeclaration, outer: FunctionScope)
       }
       return body(frame) === RETURN ? frame.result : NO_VALUES;
     };
-    return call;
+  // Scripts define dozens of functions in each run, and most of them have no upvalues.
+  if (origins.length === 0) return () => createFunction(NO_UPVALUES);
+  return (creator) => {
+    const upvalues: Cell[] = [];
+    for (const origin of origins) {
+      const isLocal = origin.kind === "local";
+      upvalues.push(
+        isLocal ? (creator.slots[origin.slot] as Cell) : creator.upvalues[origin.index]!,
+      );
+    }
+    return createFunction(upvalues);
   };
 }
 
@@ -53,3 +59,4 @@ export function compileBlock(statements: readonly Statement[], scope: FunctionSc
 }
 
 const NO_VALUES: LuaValue[] = [];
+const NO_UPVALUES: readonly Cell[] = [];
