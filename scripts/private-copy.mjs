@@ -14,31 +14,41 @@ export function copyFromConda({ conda }, folder) {
 /** Unpacks a package of this machine's own distribution, with the libraries that the machine lacks. */
 export function copyFromApt({ apt, command }, folder) {
   const work = join(folder, "apt");
-  for (const archive of download(apt.name, work)) {
+  for (const archive of download([apt.name, ...(apt.luaPackages ?? [])], work)) {
     output("dpkg-deb", ["--extract", archive, join(folder, "root")]);
   }
   rmSync(work, { recursive: true });
   renameSync(join(folder, "root", apt.file), join(folder, "root", command));
   mkdirSync(join(folder, "bin"));
+  const launcher = apt.luaPackages ? luaLauncher : binaryLauncher;
   writeFileSync(join(folder, "bin", command), launcher(command), { mode: 0o755 });
 }
 
-function download(name, work) {
+function download(names, work) {
   mkdirSync(join(work, "lists/partial"), { recursive: true });
   // The system's package lists may be empty or outdated, and only root may update them.
   const settings = ["-o", `Dir::State::Lists=${work}/lists`, "-o", `Dir::Cache=${work}`];
   const aptGet = (...args) => output("apt-get", [...settings, ...args], { cwd: work });
   aptGet("update");
-  const plan = aptGet("install", "--simulate", "--no-install-recommends", name);
-  aptGet("download", name, ...(plan.match(/(?<=^Inst )lib\S+/gm) ?? []));
+  const plan = aptGet("install", "--simulate", "--no-install-recommends", ...names);
+  aptGet("download", ...names, ...(plan.match(/(?<=^Inst )lib\S+/gm) ?? []));
   return readdirSync(work)
     .filter((file) => file.endsWith(".deb"))
     .map((file) => join(work, file));
 }
 
-// `exec` keeps the process ID, to which the tests send signals.
-const launcher = (command) => `#!/bin/sh
+const FIND_LIBRARIES = `#!/bin/sh
 root=\${0%/*}/../root
 for folder in "$root"/usr/lib/*-linux-* "$root"/lib/*-linux-*; do libraries=$libraries:$folder; done
-LD_LIBRARY_PATH=\${libraries#:} exec "$root/${command}" "$@"
+export LD_LIBRARY_PATH="\${libraries#:}"`;
+
+// `exec` keeps the process ID, to which the tests send signals.
+const binaryLauncher = (command) => `${FIND_LIBRARIES}
+exec "$root/${command}" "$@"
+`;
+
+const luaLauncher = (command) => `${FIND_LIBRARIES}
+export LUA_PATH="$root/usr/share/lua/5.1/?.lua;$root/usr/share/lua/5.1/?/init.lua"
+for folder in "$root"/usr/lib/*-linux-*/lua/5.1; do export LUA_CPATH="$folder/?.so"; done
+exec "$root/usr/bin/lua5.1" "$root/${command}" "$@"
 `;

@@ -5,5 +5,13 @@
  * @throws Error if the program is missing. The message says how to get it.
  */
 export declare function requireProgram(
-  name: "redis-server" | "redis-6" | "redis-8" | "valkey" | "redis-py" | "twemproxy" | "chromium",
+  name:
+    | "redis-server"
+    | "redis-6"
+    | "redis-8"
+    | "valkey"
+    | "redis-py"
+    | "twemproxy"
+    | "luacheck"
+    | "chromium",
 ): string;

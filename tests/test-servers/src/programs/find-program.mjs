@@ -11,7 +11,7 @@ const WITH_MICROMAMBA =
 
 /**
  * The programs that tests start. `onPath` lists their names on PATH. `apt` and `conda` name the package of a private
- * copy, and `command` is the program in it.
+ * copy, and `command` is the program in it. A program that is written in Lua also needs its `luaPackages`.
  */
 export const PROGRAMS = {
   "redis-server": {
@@ -31,6 +31,16 @@ export const PROGRAMS = {
     command: "nutcracker",
     apt: { name: "nutcracker", file: "usr/sbin/nutcracker" },
     cure: "Install the package nutcracker (with apt, `node scripts/programs.mjs` fetches it)",
+  },
+  luacheck: {
+    onPath: ["luacheck"],
+    command: "luacheck",
+    apt: {
+      name: "lua-check",
+      file: "usr/bin/luacheck",
+      luaPackages: ["lua5.1", "lua-argparse", "lua-filesystem"],
+    },
+    cure: "Install luacheck (`brew install luacheck`, `luarocks install luacheck`; with apt, `node scripts/programs.mjs` fetches it)",
   },
   chromium: {
     onPath: ["chromium-headless-shell", "google-chrome", "chromium", "chromium-browser"],
