@@ -19,6 +19,12 @@ export interface MemoryNodeOptions {
    * @defaultValue The machine's clock. It is read at each command, so that fake timers work
    */
   readonly clock?: WallClock | undefined;
+  /**
+   * Whether a script fails if it uses a key that is not in its `KEYS`. A single Redis allows that, but a Cluster or a
+   * proxy may have the key on another server. Not even `redis.pcall` catches the error.
+   * @defaultValue `false`
+   */
+  readonly declaredKeysOnly?: boolean | undefined;
 }
 
 /** What is left after {@link MemoryNode.restart}: nothing, or all keys, as with an append-only file. */
@@ -50,18 +56,21 @@ export class MemoryNode implements RedisNode {
   /**
    * @param published - Called at once for each PUBLISH, and returns the number of subscribers. For simulators, which
    * deliver messages later.
+   * @param options - See {@link MemoryNodeOptions.declaredKeysOnly}.
    */
   constructor(
     name: string,
     clock: WallClock,
     published: (channel: string) => number | void = () => 0,
+    options: Pick<MemoryNodeOptions, "declaredKeysOnly"> = {},
   ) {
     this.name = name;
     this.#clock = clock;
-    this.#server = new Server(toByteString(name), (channel, message) => {
+    const publish = (channel: string, message: string): number => {
       const others = published(fromByteString(channel)) ?? 0;
       return others + this.#subscribers.publish(fromByteString(channel), fromByteString(message));
-    });
+    };
+    this.#server = new Server(toByteString(name), publish, options.declaredKeysOnly ?? false);
   }
 
   /** Whether the node answers, holds commands back or refuses connections. */
@@ -233,7 +242,7 @@ export function memoryNode(options: MemoryNodeOptions = {}): MemoryNode {
   if (typeof name !== "string" || !name) {
     throw new TypeError(`a node's name must be a non-empty string, got ${String(name)}`);
   }
-  return new MemoryNode(name, clock);
+  return new MemoryNode(name, clock, undefined, options);
 }
 
 function encode(command: readonly string[]): readonly string[] {

@@ -1,4 +1,5 @@
 import { type Command, commandNamed } from "./command.ts";
+import { checkKeysAreDeclared } from "./declared-keys.ts";
 import { Keyspace } from "./keyspace.ts";
 import { LuaTable } from "./lua/values.ts";
 import { type Reply, ReplyError, wrongArity } from "./reply.ts";
@@ -13,6 +14,7 @@ export class Server {
   /** Sends a message to the subscribers and returns their number. */
   readonly publish: (channel: string, message: string) => number;
   readonly #name: string;
+  readonly #declaredKeysOnly: boolean;
   #names = 0;
   /** The process' ID in INFO. It changes at each start. */
   runId = "";
@@ -21,8 +23,13 @@ export class Server {
   /** The wall-clock time of the running command in milliseconds, with a fraction. */
   wallMs = 0;
 
-  constructor(name: string, publish: (channel: string, message: string) => number) {
+  constructor(
+    name: string,
+    publish: (channel: string, message: string) => number,
+    declaredKeysOnly: boolean,
+  ) {
     this.#name = name;
+    this.#declaredKeysOnly = declaredKeysOnly;
     this.publish = publish;
     this.start();
   }
@@ -55,15 +62,17 @@ export class Server {
 
   /** Runs a script with the arguments of EVAL or EVALSHA. @throws ReplyError */
   runScript(script: CachedScript, keys: string[], argv: string[]): Reply {
+    // A copy, because a script can change its table KEYS.
+    const declared = this.#declaredKeysOnly ? [...keys] : undefined;
     return runScript(script, {
       keys: new LuaTable(keys),
       argv: new LuaTable(argv),
       line: 1,
-      command: (command) => this.#executeInScript(command),
+      command: (command) => this.#executeInScript(command, declared),
     });
   }
 
-  #executeInScript(command: readonly string[]): Reply {
+  #executeInScript(command: readonly string[], declared: readonly string[] | undefined): Reply {
     const known = commandNamed(command[0]!);
     if (!known) throw new ReplyError("ERR Unknown Redis command called from script");
     if (!hasArity(known, command)) {
@@ -72,6 +81,7 @@ export class Server {
     if (known.notInScripts) {
       throw new ReplyError("ERR This Redis command is not allowed from script");
     }
+    if (declared) checkKeysAreDeclared(known, command, declared);
     return known.run(this, command);
   }
 }

@@ -26,7 +26,8 @@ export class Lua54Node {
   constructor(name: string, clock: VirtualClock, runScript: RunScript) {
     this.name = name;
     this.#memory = memoryNode({ name, clock });
-    this.#reference = memoryNode({ name, clock });
+    // Lua 5.4 does not refuse undeclared keys, so the two differ if a script uses one.
+    this.#reference = memoryNode({ name, clock, declaredKeysOnly: true });
     this.#runScript = runScript;
   }
 

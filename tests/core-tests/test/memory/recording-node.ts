@@ -32,7 +32,7 @@ export interface RecordingNode extends RedisNode {
 }
 
 export function recordingNode(name: string, clock: Clock, nodeClock: WallClock): RecordingNode {
-  const memory = memoryNode({ name, clock: nodeClock });
+  const memory = memoryNode({ name, clock: nodeClock, declaredKeysOnly: true });
   // As on a server in use: the usual call is one EVALSHA.
   for (const { lua } of SCRIPTS) memory.execute(["SCRIPT", "LOAD", lua]);
   const node: RecordingNode = {

@@ -48,7 +48,7 @@ export async function simulateOnce({
   const [clock, chance] = [virtualClock(), new Chance(seed)];
   const sleep = (ms: number): Promise<void> => new Promise((resolve) => clock.after(ms, resolve));
   const servers = Array.from({ length: chance.pick([3, 3, 5]) }, (_, at) =>
-    memoryNode({ name: `n${at}`, clock }),
+    memoryNode({ name: `n${at}`, clock, declaredKeysOnly: true }),
   );
   const calls: Call[] = [];
   /** When each value was made. */

@@ -38,12 +38,13 @@ export class SimulatedNode {
     this.#witness = witness;
     this.id = id;
     this.clock = new NodeClock(world, rate, wallAtStartMs);
-    this.memory = new MemoryNode(id, this.clock, (channel) => {
+    const publish = (channel: string): number => {
       const subscribers = this.#subscribers.get(channel) ?? new Set();
       // Removes subscribers whose process has ended.
       for (const told of subscribers) if (!told()) subscribers.delete(told);
       return subscribers.size;
-    });
+    };
+    this.memory = new MemoryNode(id, this.clock, publish, { declaredKeysOnly: true });
     this.fences = new NodeFences(this.memory);
     this.keys = new NodeKeys(
       this.memory,
