@@ -43,6 +43,8 @@ export function formatFixed(value: number, decimals: number): string {
   }
   const sign = value < 0 || Object.is(value, -0) ? "-" : "";
   const size = Math.abs(value);
+  // An integer needs no rounding. The search for a tie took 3 % of a simulation.
+  if (Number.isSafeInteger(size)) return sign + (decimals === 0 ? size : size.toFixed(decimals));
   if (size >= 1e21) {
     // From here on toFixed uses an exponent. Such numbers are integers.
     return `${sign}${BigInt(size)}${decimals > 0 ? `.${"0".repeat(decimals)}` : ""}`;
@@ -61,6 +63,7 @@ export function formatFixed(value: number, decimals: number): string {
 
 /** Reads a number like Lua 5.1's `tonumber` (C's strtod, with blanks around it). Undefined if it is not a number. */
 export function parseNumber(text: string): number | undefined {
+  if (/^\d+$/.test(text)) return Number(text);
   const trimmed = text.replace(/^[ \t\n\v\f\r]+|[ \t\n\v\f\r]+$/g, "");
   if (/^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(trimmed)) {
     return Number(trimmed);
