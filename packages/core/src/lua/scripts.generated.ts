@@ -568,17 +568,18 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "e18fd4de12c66ec812bccc7314aff4b3998465c4",
+  "13a653b314d25fbb2b3e84b31857fa5b72415974",
   `local value, ttl = ARGV[1], ARGV[2]
-local hasNoOption = #KEYS == 1
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
-if hasNoOption or (hasOnlyLine and not redis.pcall('GET', KEYS[2])) then
-  if redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then return 1 end
+if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
+  return 1
 end
 `,
-  INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
+  `if #KEYS == 1 then return (setKeys(KEYS, value, ttl, 0)) end
+`,
+  INCLUDE_ARGUMENTS,
   INCLUDE_FENCES,
   INCLUDE_TIME,
   INCLUDE_ACQUIRE_KEYS,

@@ -7,12 +7,17 @@
 --        begins with the status of that (include/visit.lua).
 local value, ttl = ARGV[1], ARGV[2]
 
--- The usual command asks for one free lock that nobody waits for. It returns before Lua creates the functions below.
-local hasNoOption = #KEYS == 1
+-- Lua creates each function anew in every run, so the two simplest cases return early.
+--
+-- The usual command asks for one free lock that nobody waits for.
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
-if hasNoOption or (hasOnlyLine and not redis.pcall('GET', KEYS[2])) then
-  if redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then return 1 end
+if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
+  return 1
 end
+
+-- A command with a single key has no options.
+--- @include set-keys
+if #KEYS == 1 then return (setKeys(KEYS, value, ttl, 0)) end
 
 --- @include arguments
 --- @include acquire-keys
