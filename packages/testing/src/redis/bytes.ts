@@ -21,8 +21,10 @@ export function toBytes(bytes: string): Uint8Array {
   return Uint8Array.from(bytes, (unit) => unit.charCodeAt(0));
 }
 
-// For strings as short as keys and tokens, a loop is twice as fast as a regular expression.
+// For strings as short as keys and tokens, a loop is twice as fast as a regular expression. For the text of a
+// script it is the other way round.
 function isAscii(text: string): boolean {
+  if (text.length > 200) return !/[\u0080-\uffff]/.test(text);
   for (let index = 0; index < text.length; index++) {
     if (text.charCodeAt(index) > 0x7f) return false;
   }

@@ -58,9 +58,7 @@ const pretending = (name: string, script: Command, answer: (command: Command) =>
   driver(name, (send, server) => async (command, options) => {
     // Without EVALSHA every script is sent in full.
     if (command[0] === "EVALSHA") return server.send(["EVALSHA", "none", "0"]);
-    // The line of waiters puts its own code around all but the first line.
-    const body = script[1]!.replace(/^.*\n/, "");
-    return command[1]?.includes(body) ? answer(command) : send(command, options);
+    return command[1] === script[1] ? answer(command) : send(command, options);
   });
 
 const text = (reply: unknown, change: (text: string) => unknown): unknown =>
