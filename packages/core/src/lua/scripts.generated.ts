@@ -432,11 +432,14 @@ const INCLUDE_VISIT = `local function readVisit(lineKeys, options)
     local stored = redis.pcall('GET', key) or ''
     if not longest or #stored > #longest then longest, number = stored, at end
   end
+  if longest == '' and not options.waiter and options.action ~= 'pause' then
+    return {needsLine = false, number = number}
+  end
   return {
+    needsLine = true,
     key = lineKeys[number],
     number = number,
     stored = longest,
-    needsLine = longest ~= '' or options.waiter ~= nil or options.action == 'pause',
     waiter = options.waiter,
     isReader = options.role == 'reader',
     slackMs = tonumber(options.slack or 0),
@@ -451,7 +454,7 @@ local function withStatus(reply, line, delayMs, taken)
   return status .. reply
 end
 local function replyWithoutLine(visit, reply, taken)
-  if not taken or not visit.key then return reply end
+  if not taken or not visit.number then return reply end
   local emptyLine = {waitersAhead = 0, holdsAhead = 0, lastTicket = 0, number = visit.number}
   return withStatus(reply, emptyLine, 0, taken)
 end
@@ -554,7 +557,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "bc57e2e333961f8d6027c2b367756604383d6c04",
+  "1649322ed17efb54a469e7a39c18a8758fdd7314",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_LINE,
@@ -568,7 +571,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "13a653b314d25fbb2b3e84b31857fa5b72415974",
+  "2f034e7ea4618a9806984b14973f076a5a38eb4b",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -615,7 +618,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "b5a51f883a15921dc55f4500a0f38c3f68451d2d",
+  "3c29f06779cfe42a1b6d3df12d5af47b9f67dcd8",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -648,7 +651,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "454f59ec03506933bc95311b422d76c37eeba802",
+  "f5641e9af9c646c87c3a8eb3dc4942c24fc4fe6f",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -789,7 +792,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "880503fa011e66ab9a351ac7becb9297cad43375",
+  "9e3cab3c7a4a0cba8f3994ac6343968e4fe3b2a3",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -840,7 +843,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "2ed43e3542b2412e584b77b16c8e42c27d6694d8",
+  "b001c24143a9d212c58c98aa96071d6ab920b7a5",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -861,7 +864,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "e107fb99f8fea202ac11e1dc9ea763aa428d5d17",
+  "f815fd17f7892c8fd8f72ffb907a3c7f53690ea1",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -979,7 +982,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "4a0e49f868e141b5d7a21d04084cea7717f2a56e",
+  "ac13279f6f51d62da68d7fd5f364a887fbc00c9b",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,

@@ -11,8 +11,9 @@
 --   action   for a release: `undo`, `leave` or `pause` (see `releaseInLine` in line.lua)
 --   held     for a release: how long the lock was held, in ms
 
--- Returns the options of the visit, and of the longest line its `key`, its `number` among the lines, and what is
--- `stored` in it: '' if there is no such key, and an error if the key has another type.
+-- Reads the longest line. Returns its `number` among the lines, and in `needsLine` whether anybody waits or is about to.
+-- If so, also returns the options of the visit, the line's `key`, and what is `stored` in it: '' if there is no such
+-- key, and an error if the key has another type.
 local function readVisit(lineKeys, options)
   if not lineKeys then return {needsLine = false} end
 
@@ -21,11 +22,14 @@ local function readVisit(lineKeys, options)
     local stored = redis.pcall('GET', key) or ''
     if not longest or #stored > #longest then longest, number = stored, at end
   end
+  if longest == '' and not options.waiter and options.action ~= 'pause' then
+    return {needsLine = false, number = number}
+  end
   return {
+    needsLine = true,
     key = lineKeys[number],
     number = number,
     stored = longest,
-    needsLine = longest ~= '' or options.waiter ~= nil or options.action == 'pause',
     waiter = options.waiter,
     isReader = options.role == 'reader',
     slackMs = tonumber(options.slack or 0),
@@ -45,7 +49,7 @@ end
 
 -- The reply to an acquisition that needs no line. If the lock is held, the caller learns that it would be the first.
 local function replyWithoutLine(visit, reply, taken)
-  if not taken or not visit.key then return reply end
+  if not taken or not visit.number then return reply end
   local emptyLine = {waitersAhead = 0, holdsAhead = 0, lastTicket = 0, number = visit.number}
   return withStatus(reply, emptyLine, 0, taken)
 end
