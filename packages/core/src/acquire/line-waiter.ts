@@ -37,7 +37,7 @@ export class LineWaiter extends Waiter {
   override wrapAcquire(): WrapCall | undefined {
     const hasLine = this.primitive.lines.length > 0;
     const hasTimeForAnother = this.call.wait.leftMs() > 2 * (this.previous?.durationMs ?? 0);
-    return hasLine && hasTimeForAnother ? this.#place.take.bind(this.#place) : super.wrapAcquire();
+    return hasLine && hasTimeForAnother ? this.#place.take.bind(this.#place) : undefined;
   }
 
   override end(): void {

@@ -27,8 +27,9 @@ export abstract class Waiter implements AttemptPlan {
     this.#place = place;
   }
 
+  /** Only a `LineWaiter` respects the line. */
   wrapAcquire(): WrapCall | undefined {
-    return this.#place?.pass.bind(this.#place);
+    return undefined;
   }
 
   wrapUndo(): WrapCall | undefined {

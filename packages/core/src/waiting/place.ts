@@ -58,11 +58,6 @@ export class Place {
     return isUsual ? this.#lines.addVisit(node, call, { lines }) : this.#visit(node, call, {});
   }
 
-  /** Lets an acquisition ignore the line. */
-  pass(_: RedisNode, call: ScriptCall): ScriptCall {
-    return call;
-  }
-
   /** Returns to the line of a node whose grant is undone. */
   undo(node: RedisNode, call: ScriptCall): ScriptCall {
     if (!this.#isWaiting || !this.hasTicket) return call;
@@ -78,11 +73,11 @@ export class Place {
   release(heldMs: number, isWantedHere: boolean): WrapCall | undefined {
     const { freeShare, random } = this.#settings;
     const { capacity } = this.#primitive;
-    const paceMs = (heldMs + 2 * this.#roundTripMs) / (capacity < Infinity ? capacity : 1);
-    const pauses =
-      freeShare > 0 &&
-      (isWantedHere || this.hasTicket) &&
-      random.uniform() * FREE_MS < freeShare * paceMs;
+    // The time from one holder to the next. The permits of a semaphore are held at the same time.
+    const paceMs = (heldMs + 2 * this.#roundTripMs) / (this.#isReader ? 1 : capacity);
+    // A busy lock pauses for FREE_MS at random, so often that the pauses add up to `freeShare` of its holds.
+    const isBusy = isWantedHere || this.hasTicket;
+    const pauses = freeShare > 0 && isBusy && random.uniform() * FREE_MS < freeShare * paceMs;
     if (capacity === 1 && !this.hasTicket && !pauses) return undefined;
     const action = pauses ? "pause" : "leave";
     return (node, call) => this.#visit(node, call, { action, heldMs: Math.max(1, paceMs) });
@@ -103,15 +98,15 @@ export class Place {
     this.#roundTripMs = roundTripMs;
     const [{ line, ahead, taken }] = statuses as [LineStatus];
     this.#resource ??= line;
-    if (
-      ahead === 0 &&
-      taken !== undefined &&
-      statuses.every((status) => status.taken !== this.#resource)
-    ) {
+    const isOwnResourceFree = statuses.every((status) => status.taken !== this.#resource);
+    if (ahead === 0 && taken !== undefined && isOwnResourceFree) {
+      // It is first in this line, but another of its resources is held. It moves to the line of that one.
       this.#leave();
       this.#resource = taken;
-    } else if (this.hasTicket) return false;
-    else this.#takeTicket(nextTicket(statuses), token);
+      return true;
+    }
+    if (this.hasTicket) return false;
+    this.#takeTicket(nextTicket(statuses), token);
     return true;
   }
 
