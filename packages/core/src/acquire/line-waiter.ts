@@ -35,6 +35,7 @@ export class LineWaiter extends Waiter {
 
   /** Earlier waiters come first. The last attempt ignores them, so that no call fails while the lock is free. */
   override wrapAcquire(): WrapCall | undefined {
+    // A semaphore whose permits are in different slots finds out that it can have no line.
     const hasLine = this.primitive.lines.length > 0;
     const hasTimeForAnother = this.call.wait.leftMs() > 2 * (this.previous?.durationMs ?? 0);
     return hasLine && hasTimeForAnother ? this.#place.take.bind(this.#place) : undefined;

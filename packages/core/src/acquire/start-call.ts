@@ -26,13 +26,14 @@ export function startCall(
     return shortLived({ engine, primitive, settings, policy, wait, turn });
   };
 
-  if (!policy.isTry && !policy.ignoresLine && settings.waitMs > 0) {
+  const hasLine = primitive.lines.length > 0 && !policy.ignoresLine;
+  if (hasLine && !policy.isTry && settings.waitMs > 0) {
     const place = createPlace();
     const call = createCall(new Turn(engine, primitive, settings, place), settings.waitMs);
     return { call, waiter: new LineWaiter(call, place) };
   }
   // A call that does not wait in the line still needs a place, so that its release wakes the next waiter.
-  const place = settings.wakeUp && !policy.ignoresLine ? createPlace() : undefined;
+  const place = hasLine && settings.wakeUp ? createPlace() : undefined;
   if (policy.isTry) {
     const turn = new ImmediateTurn(engine, primitive, settings, place);
     const call = createCall(turn, roundTimeoutMs(nodes, settings));
