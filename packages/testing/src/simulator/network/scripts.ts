@@ -56,13 +56,15 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
   await restored.release();
   await redlock.close({ graceMs: 0 });
 
-  // A repair needs a majority without the node that lacks the key. It sets keys, like an acquisition.
+  // A repair sets keys, like an acquisition. The node that lacks the key answers after the majority, so that even a
+  // changed build which counts votes wrongly keeps its lease.
   kind = "acquire";
   const forgetful = memoryNode();
-  const repairing = new Redlock([forgetful, memoryNode(), memoryNode()].map(connect));
+  const repairing = new Redlock([memoryNode(), memoryNode(), forgetful].map(connect));
   const incomplete = await repairing.acquire("lesson");
   forgetful.execute(["DEL", "lock:lesson"]);
   await incomplete.extend();
+  // The repair is sent in the background, while the second extension runs.
   await incomplete.extend();
   await repairing.close({ graceMs: 0 });
 
