@@ -30,7 +30,8 @@ export async function acquire(
   settings: Settings,
   policy: Partial<LookupPolicy> = {},
 ): Promise<LeaseState | undefined> {
-  const { call, waiter } = startCall(engine, primitive, settings, policy);
+  const waiter = startCall(engine, primitive, settings, policy);
+  const { call } = waiter;
   const { turn, wait } = call;
   try {
     wait.throwIfStopped();

@@ -17,7 +17,7 @@ export abstract class Waiter implements AttemptPlan {
   previous: FailedAttempt | undefined;
   failedAttempts = 0;
   isPatient = false;
-  protected readonly call: Call;
+  readonly call: Call;
   readonly #place: Place | undefined;
   #hasLostConnections = false;
 

@@ -25,5 +25,9 @@ export interface ScriptCall {
 }
 
 /** The options that make a script publish on these channels (`lua/include/publish.lua`). */
-export const publishOptions = (channels: readonly string[]): readonly string[] =>
-  channels.flatMap((channel) => ["publish", channel]);
+export function publishOptions(channels: readonly string[]): readonly string[] {
+  // With `flatMap`, a free lock took 6 % more CPU time.
+  const options: string[] = [];
+  for (const channel of channels) options.push("publish", channel);
+  return options;
+}
