@@ -7,7 +7,8 @@ async function record(seed: number, stepMs: number): Promise<readonly string[]> 
   const cluster = new Cluster({ ...DEFAULT_CONDITIONS, seed });
   const history: string[] = [];
   cluster.on((happening) => history.push(`${cluster.clock.now} ${JSON.stringify(happening)}`));
-  while (cluster.clock.now < 6_000) await cluster.clock.advance(stepMs);
+  const { clock } = cluster;
+  while (clock.now < 6_000) await clock.advanceTo(Math.min(clock.now + stepMs, 6_000));
   return history;
 }
 

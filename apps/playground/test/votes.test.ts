@@ -84,16 +84,19 @@ it("a worker that asks for a held lock gets five refusals, also from the nodes t
 });
 
 it("a hung node that grants the lock and then runs the release behind it is not shown as refusing", async () => {
-  const cluster = new Cluster({ ...DEFAULT_CONDITIONS, workers: 2 });
+  // Without a competitor, whose commands could reach the hung node first.
+  const cluster = new Cluster({ ...DEFAULT_CONDITIONS, workers: 1 });
   await cluster.clock.advanceTo(6_000);
-  cluster.breakNode(5, "hang");
-  const { redlock } = cluster.workers.find(({ name }) => name === "B")!;
+  const { redlock } = cluster.workers[0]!;
   const events: string[] = [];
   redlock.on("acquired", () => events.push("acquired"));
-  redlock.on("released", () => events.push("released"));
-  while (!events.join().endsWith("acquired,released") && cluster.clock.now < 30_000)
+  redlock.on("released", () => {
+    cluster.breakNode(5, "hang");
+    events.push("released");
+  });
+  while (!events.join().endsWith("released,acquired,released") && cluster.clock.now < 30_000)
     await cluster.clock.advance(5);
-  const ballot = cluster.ballots.get("B")!;
+  const ballot = cluster.ballots.get("A")!;
   expect(ballot.answerOf("Node 5")).toBe("asked");
   cluster.breakNode(5, "recover");
   await cluster.clock.advance(20);
@@ -102,9 +105,16 @@ it("a hung node that grants the lock and then runs the release behind it is not 
 
 it("a node that gives the holder its key after the attempt gets a tick, too", async () => {
   const session = open("forgets");
-  await playSlowly(session);
-  const { nodes, ballots } = session.cluster;
-  const [first] = nodes;
-  expect(first!.readLock()?.holder).toBe("A");
-  expect(ballots.get("A")!.answerOf(first!.name)).toBe("granted");
+  const { nodes, ballots, workers } = session.cluster;
+  const first = nodes[0]!;
+  let hasWonWithoutFirst = false;
+  workers[0]!.redlock.on("attempt", ({ verdict }) => {
+    hasWonWithoutFirst = verdict === "won" && first.readLock()?.holder === "B";
+  });
+  const shown = new Set<string | undefined>();
+  await playSlowly(session, () => {
+    if (hasWonWithoutFirst && first.readLock()?.holder === "A")
+      shown.add(ballots.get("A")!.answerOf(first.name));
+  });
+  expect([...shown]).toEqual(["granted"]);
 });

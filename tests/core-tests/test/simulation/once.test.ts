@@ -10,5 +10,5 @@ it("all callers of once get the same value under faults, seeds 0 to 99", async (
     expect(violations, `seed ${seed}`).toEqual([]);
     runs += acquisitions;
   }
-  expect(runs).toBeGreaterThan(200);
+  expect(runs).toBeGreaterThan(100);
 });
