@@ -21,7 +21,7 @@ import {
   type Succession,
 } from "./streak.ts";
 
-/** A call for several resources lets others pass it this many times as long as it reserves its resources. */
+/** A call for several resources lets others pass it for this multiple of the time for which it reserves them. */
 const YIELDING_RATIO = 10;
 
 /** What the turns of one Redlock share. */

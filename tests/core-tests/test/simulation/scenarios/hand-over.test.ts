@@ -54,7 +54,6 @@ it("a restored lease counts on the q-th longest remaining time, not on the longe
   await expectKept([giver, receiver], lost);
 });
 
-// The core counts only the nodes that had answered by the verdict: a known fault, see issue 3.
 it("a restored lease is not lost if nodes with less time left answer first", async () => {
   const sent: { handle?: LeaseHandle } = {};
   const giver: Part = async (client) => {
