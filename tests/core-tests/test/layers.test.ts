@@ -19,8 +19,8 @@ const LAYERS = [
   "waiting",
   "quorum",
   "nodes",
-  "lua",
   "base",
+  "lua",
   "runtime",
 ];
 

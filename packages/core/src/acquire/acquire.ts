@@ -43,7 +43,7 @@ export async function acquire(
         turn.giveUp();
         return undefined;
       }
-      const reused = turn.takeOverFromPreviousTask();
+      const reused = turn.followPreviousTask();
       if (reused) {
         const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs);
         return reportLease(call, lease, waiter.failedAttempts);

@@ -17,7 +17,7 @@ export class BackoffWaiter extends Waiter {
     // If nobody can get the lock, a release would not help, and other tasks need not try.
     const isBlocked = isBlockedByQuarantine(failure);
     this.#timer.listen(settings.wakeUp && !isBlocked ? primitive.channels : []);
-    if (!isBlocked) turn.pause();
+    if (!isBlocked) turn.yieldResources();
     await this.#timer.sleep(delayMs);
     this.#timer.clearMessage();
   }

@@ -56,7 +56,7 @@ export class LineWaiter extends Waiter {
     // If nobody can get the lock, a release would not help, and other tasks need not try.
     const isBlocked = isBlockedByQuarantine(failure);
     this.#timer.listen(isBlocked ? [] : this.#chooseChannels(isNext, delayMs));
-    if (!isBlocked) this.call.turn.pause();
+    if (!isBlocked) this.call.turn.yieldResources();
 
     if (retriesImmediately) this.#hasRetriedImmediately = true;
     else await this.#timer.sleep(delayMs, countAhead(statuses));

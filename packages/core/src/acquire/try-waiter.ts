@@ -6,7 +6,9 @@ import { createRefusal } from "./refusal.ts";
 import { Waiter } from "./waiter.ts";
 
 /**
- * The waiter of `tryAcquire`, which never waits for a holder. It attempts again only if nobody may have the lock:
+ * The waiter of `tryAcquire`, which never waits for a holder. Like every waiter, it retries at once after it has
+ * lost its connections, or if there are further permits to ask for. Otherwise it attempts again only if perhaps nobody
+ * has the lock:
  *
  * - Competitors have split the vote. If all gave up, a job that several machines start at once would run on none.
  * - A stale key blocks some nodes, and the nodes that would complete the majority are slow.

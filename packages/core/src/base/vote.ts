@@ -1,3 +1,4 @@
+import { SHARED } from "../lua/scripts.generated.ts";
 import { quote } from "../runtime/format-value.ts";
 
 /** The node did what it was asked: it set, extended, released or confirmed the keys. */
@@ -122,9 +123,9 @@ export function parseVote(node: string, reply: string, value: string): Vote {
   const remaining = Number(ms) >= 0 && { remainingMs: Number(ms) };
   if (reply === `held ${ms} ${value}`) return { node, outcome: "granted", ...remaining };
   const holder = { token, ...(owner !== undefined && { owner }) };
-  // While there are readers, the key of a lock contains `shared`.
-  const isToken =
-    token === "shared" || (token.length === value.split(":")[0]?.length && !/[^\w-]/.test(token));
+  // The key may contain the user's data, which votes must not show. While there are readers, it contains `SHARED`.
+  const looksLikeOurs = token.length === value.split(":")[0]?.length && !/[^\w-]/.test(token);
+  const isToken = token === SHARED || looksLikeOurs;
   return addToDenial(
     { node, outcome: "denied", ...(remaining && isToken && holder), ...remaining },
     { id: token, owner },

@@ -15,7 +15,13 @@ export const TICKET_WIDTH = 12;
 
 export const PROCESS_ID_WIDTH = 12;
 
+export const SHARED = 'shared';
+
 export const FENCES_LOST_MS = 30000;
+
+export const DURABLE = 'durable';
+
+export const UNGUARDED = 'UNGUARDED ';
 
 const INCLUDE_ACQUIRE_KEYS = `local function acquireKeys(keys, fences, value, ttl, options, ahead)
   if not options.fence then return setKeys(keys, value, ttl, ahead) end
@@ -243,7 +249,7 @@ local function callNext(line, channel, count, skipsCalled)
 end
 local function acquireInLine(visit, acquire, permits)
   local line = readLine(visit)
-  if not line then return acquire(0) end
+  if not line then return (acquire(0)) end
   local reply, taken = acquire(line.holdsAhead, line.hasWriterBehind)
   if type(reply) == 'table' then return reply end
   local isLeftToOthers = reply == 0
@@ -275,7 +281,7 @@ local function releaseInLine(visit, reply, isFreed)
   else
     if isFreed then learnPace(line, visit.heldMs, 1) end
     local wasFirst = line.ownName and line.waitersAhead == 0
-    if visit.action == 'pause' then
+    if visit.action == 'keepFree' then
       local nobody = string.rep('0', 12 + 12) .. 'w'
       table.insert(line.entries, 1, formatEntry(line.now + 200, 'c', nobody))
     elseif isFreed or (wasFirst and heldNothing) then
@@ -432,7 +438,7 @@ const INCLUDE_VISIT = `local function readVisit(lineKeys, options)
     local stored = redis.pcall('GET', key) or ''
     if not longest or #stored > #longest then longest, number = stored, at end
   end
-  if longest == '' and not options.waiter and options.action ~= 'pause' then
+  if longest == '' and not options.waiter and options.action ~= 'keepFree' then
     return {needsLine = false, number = number}
   end
   return {
@@ -557,7 +563,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "1649322ed17efb54a469e7a39c18a8758fdd7314",
+  "a0238b7dba18c8187e5d4c83de14dca9fad88093",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_LINE,
@@ -571,7 +577,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "2f034e7ea4618a9806984b14973f076a5a38eb4b",
+  "af937c65ccf55649dc9c6dc9ebdbd63c3401822d",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -618,7 +624,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "3c29f06779cfe42a1b6d3df12d5af47b9f67dcd8",
+  "5a85d59c02009bab382e8ca5d08e529d56d96edb",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -651,7 +657,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "f5641e9af9c646c87c3a8eb3dc4942c24fc4fe6f",
+  "b59a0ad68bde076b2ed4f8244ecea70efac8e55d",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -792,7 +798,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "9e3cab3c7a4a0cba8f3994ac6343968e4fe3b2a3",
+  "cfd8f1da0221e1ae065a8f9d8924d8a2f132ef0e",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -843,7 +849,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "b001c24143a9d212c58c98aa96071d6ab920b7a5",
+  "9f41480f3daa937a0cc9a052ddf523abcf3aad57",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -864,7 +870,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "f815fd17f7892c8fd8f72ffb907a3c7f53690ea1",
+  "dff09b7f0eb32ea00240b498937f67ab39c94e88",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -982,7 +988,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "ac13279f6f51d62da68d7fd5f364a887fbc00c9b",
+  "d524fe33ec76b8c24783fd6c76a8f8980fea2134",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,

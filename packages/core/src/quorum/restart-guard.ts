@@ -3,7 +3,7 @@ import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
-import { FENCES_LOST_MS, NODES_EXAMINE } from "../lua/scripts.generated.ts";
+import { DURABLE, FENCES_LOST_MS, NODES_EXAMINE, UNGUARDED } from "../lua/scripts.generated.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { failedVote, isCrossSlot, replyText } from "../nodes/run-script.ts";
@@ -38,7 +38,7 @@ function guardArgs({
 }: Settings): readonly [setup: string, quarantine: string] {
   const { maxTtlMs = 0, durable } = restartGuard ?? {};
   const quarantineMs = fencing ? Math.max(maxTtlMs, FENCES_LOST_MS) : maxTtlMs;
-  return [`${maxTtlMs}${durable ? "-durable" : ""}:`, String(quarantineMs)];
+  return [`${maxTtlMs}${durable ? `-${DURABLE}` : ""}:`, String(quarantineMs)];
 }
 
 /** Adds the restart guard's key and options to an acquisition. */
@@ -59,7 +59,7 @@ export async function explainRefusal(
 ): Promise<Vote> {
   const { message } = vote.cause;
   if (isCrossSlot(vote.cause)) return refusedVote(node, "spread");
-  const [, id] = /UNGUARDED (\w+)/.exec(message) ?? [];
+  const [, id] = new RegExp(`${UNGUARDED}(\\w+)`).exec(message) ?? [];
   return id === undefined ? vote : examine(node, settings, id);
 }
 

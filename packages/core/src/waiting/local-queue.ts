@@ -87,7 +87,7 @@ export class LocalQueue {
   }
 
   /** Lets other calls have the resources of a call until its next attempt, except the one for which it waits. */
-  pause(entry: QueueEntry, resource: number | undefined): void {
+  yieldResources(entry: QueueEntry, resource: number | undefined): void {
     const { queues } = entry.primitive;
     if (queues.length === 1) return;
     const kept = queues.filter((_, index) => index === resource);
@@ -159,6 +159,7 @@ export class LocalQueue {
 
   /** A lease that is asked for its time, and has expired, leaves the queue. `entry` may get the room that this makes. */
   #removeExpiredHolders(entry: QueueEntry): void {
+    // The empty callback marks the call as parked, so that `#admit` may choose it.
     entry.onTurn = () => {};
     this.findHolder(entry.primitive.queues);
     entry.onTurn = undefined;

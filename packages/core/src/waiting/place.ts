@@ -75,11 +75,12 @@ export class Place {
     const { capacity } = this.#primitive;
     // The time from one holder to the next. The permits of a semaphore are held at the same time.
     const paceMs = (heldMs + 2 * this.#roundTripMs) / (this.#isReader ? 1 : capacity);
-    // A busy lock pauses for FREE_MS at random, so often that the pauses add up to `freeShare` of its holds.
+    // A busy lock is kept free for FREE_MS at random, so often that these times add up to `freeShare` of its holds.
     const isBusy = isWantedHere || this.hasTicket;
-    const pauses = freeShare > 0 && isBusy && random.uniform() * FREE_MS < freeShare * paceMs;
-    if (capacity === 1 && !this.hasTicket && !pauses) return undefined;
-    const action = pauses ? "pause" : "leave";
+    const chance = (freeShare * paceMs) / FREE_MS;
+    const keepsFree = freeShare > 0 && isBusy && random.uniform() < chance;
+    if (capacity === 1 && !this.hasTicket && !keepsFree) return undefined;
+    const action = keepsFree ? "keepFree" : "leave";
     return (node, call) => this.#visit(node, call, { action, heldMs: Math.max(1, paceMs) });
   }
 

@@ -102,7 +102,7 @@ export class Turn {
    * Takes what earlier tasks of this process have left to the call: a ticket for the line, the right to pass the line,
    * or their keys. Returns the lock if the call can reuse those keys, and so needs no attempt.
    */
-  takeOverFromPreviousTask(): { readonly lock: HeldLock; readonly leftMs: number } | undefined {
+  followPreviousTask(): { readonly lock: HeldLock; readonly leftMs: number } | undefined {
     const succession = this.queue.takeSuccession(this.entry);
     this.#streak = succession?.streak;
     if (!succession) {
@@ -134,8 +134,8 @@ export class Turn {
   }
 
   /** Lets other calls have the resources until the next attempt, except the one in whose line the call stands. */
-  pause(): void {
-    this.queue.pause(this.entry, this.#place?.resource);
+  yieldResources(): void {
+    this.queue.yieldResources(this.entry, this.#place?.resource);
   }
 
   /** Ends the turn of a call that has got no lease. */
@@ -194,7 +194,7 @@ export class Turn {
       queue.leave(entry, successor, successor && this.#succession(lock, false));
     // The next task's command must not overtake the release. After a streak, it must not beat the commands of clients that
     // ignore the line either.
-    const hasStreakEnded = nextTask !== successor;
+    const hasStreakEnded = nextTask !== undefined && successor === undefined;
     if (this.#nodeGroup.isOrdered && !hasStreakEnded) leave();
     else round.onDecision(majorityAnswer, leave);
     return round;

@@ -14,10 +14,10 @@ export interface Visit {
   /** Whether the node publishes a message to the waiter that it calls. */
   readonly wakesUp?: boolean;
   /**
-   * For a release. After `undo` the waiter stands in the line again, and after `leave` it does not. `pause` is a `leave`
-   * that keeps the lock free for a moment.
+   * For a release. After `undo` the waiter stands in the line again, and after `leave` it does not. `keepFree` is a
+   * `leave` that keeps the lock free for a moment.
    */
-  readonly action?: "undo" | "leave" | "pause";
+  readonly action?: "undo" | "leave" | "keepFree";
   /** For a release: how long the lock was held. */
   readonly heldMs?: number;
 }

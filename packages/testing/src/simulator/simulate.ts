@@ -23,7 +23,10 @@ export interface SimulationOptions {
   readonly clients?: number | undefined;
   /** The least number of acquisitions. @defaultValue 20 */
   readonly acquisitions?: number | undefined;
-  /** The class to simulate, such as that of a changed build. @defaultValue the Redlock of `@redlatch/core` */
+  /**
+   * The class to simulate, such as that of a changed build. It has to be of this package's version, because the
+   * simulator reads its commands. @defaultValue the Redlock of `@redlatch/core`
+   */
   readonly Redlock?: RedlockClass | undefined;
   /** A list of faults, or how to draw one. @defaultValue drawn from the seed */
   readonly faults?: readonly Fault[] | FaultsToDraw | undefined;

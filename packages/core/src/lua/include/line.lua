@@ -39,12 +39,16 @@ local VISITS_PER_HOLD = 8
 -- The others come after this part of their expected wait, so that they are rarely late.
 local EARLY = 0.75
 
+-- For the pace of a plain lock, a hold counts as at most this many times the present pace.
+local LONGEST_HOLD = 1.5
+
 -- == Stored format ====================================================================================================
 
 -- A line is one string of fields with fixed widths: a header, and an entry for each waiter. Its own TTL serves as its
 -- clock, so it needs neither TIME nor sorted sets, which an ACL may deny. Released versions read the same format.
 
 local NUMBER_WIDTH = 12
+local NUMBER_FORMAT = '%012.0f'
 
 -- The header is the version and four numbers: the time of the last write, the time of the last change of holder, the
 -- last ticket, and the pace, which is the usual time from one holder to the next.
@@ -64,6 +68,7 @@ local NAME_AT = 14
 local PROCESS_ID_AT = 26
 local ROLE_AT = 38
 local ENTRY_WIDTH = 38
+local TICKET_IN_NAME_AT = 1
 --- @export
 local TICKET_WIDTH = 12
 --- @export
@@ -80,7 +85,7 @@ end
 
 -- Entries stay strings. As tables they doubled the cost of a visit.
 local function formatEntry(deadline, state, name)
-  return string.format('%012.0f', deadline) .. state .. name
+  return string.format(NUMBER_FORMAT, deadline) .. state .. name
 end
 
 local function isReader(entry)
@@ -161,7 +166,9 @@ end
 local function learnPace(line, holdMs, permits)
   local pace = math.min(holdMs / permits, LONGEST_VISIT_MS)
   if line.pace > 0 then
-    local limitedMs = math.min(holdMs, 1.5 * line.pace * permits * permits)
+    -- Each permit is held for `permits` paces, and the weight of one hold is smaller by that factor, too. So the limit
+    -- grows with the square.
+    local limitedMs = math.min(holdMs, LONGEST_HOLD * line.pace * permits * permits)
     pace = (permits * line.pace + limitedMs) / (permits + 1)
   end
   line.pace = math.max(1, pace)
@@ -209,7 +216,7 @@ local function standInLine(line, delayMs, slackMs)
   if not line.ownName then return end
   local deadline = line.now + delayMs + slackMs
   table.insert(line.entries, line.waitersAhead + 1, formatEntry(deadline, NOT_CALLED, line.ownName))
-  line.lastTicket = math.max(line.lastTicket, readNumber(line.ownName, 1))
+  line.lastTicket = math.max(line.lastTicket, readNumber(line.ownName, TICKET_IN_NAME_AT))
 end
 
 -- Tells the first waiter that the lock is free, and if that is a reader also the readers next to it. Looks at the first
@@ -239,7 +246,7 @@ end
 local function acquireInLine(visit, acquire, permits)
   -- 1. Drop the waiters that are overdue, and find the caller's place.
   local line = readLine(visit)
-  if not line then return acquire(0) end
+  if not line then return (acquire(0)) end
 
   -- 2. Take the lock if it is free and nobody is ahead. A table is an error.
   local reply, taken = acquire(line.holdsAhead, line.hasWriterBehind)
@@ -249,7 +256,7 @@ local function acquireInLine(visit, acquire, permits)
 
   -- 3. If the lock was free, a hold has ended. Readers do not measure it, because they find the lock free in groups.
   --    Nor does a caller with the ticket 0, which continues the turn of its process.
-  local goesFirst = line.ownName and readNumber(line.ownName, 1) == 0
+  local goesFirst = line.ownName and readNumber(line.ownName, TICKET_IN_NAME_AT) == 0
   if not taken and not goesFirst then
     if line.ownRole == WRITER then learnFromFreeLock(line, permits) end
     if isGranted then line.moved = line.now end
@@ -275,9 +282,9 @@ end
 
 -- Updates the line after a release, whose reply is 0 if the caller did not hold the lock. The option `action` says:
 --
---   undo    the keys were those of a failed attempt, and the caller stands in the line again
---   leave   the caller has released the lock or given up, and leaves the line
---   pause   the same, and the lock stays free for a moment, so that clients which know no line get a turn
+--   undo       the keys were those of a failed attempt, and the caller stands in the line again
+--   leave      the caller has released the lock or given up, and leaves the line
+--   keepFree   the same, and the lock stays free for a moment, so that clients which know no line get a turn
 local function releaseInLine(visit, reply, isFreed)
   local line = readLine(visit)
   if not line then return end
@@ -290,7 +297,7 @@ local function releaseInLine(visit, reply, isFreed)
   else
     if isFreed then learnPace(line, visit.heldMs, 1) end
     local wasFirst = line.ownName and line.waitersAhead == 0
-    if visit.action == 'pause' then
+    if visit.action == 'keepFree' then
       local nobody = string.rep('0', TICKET_WIDTH + PROCESS_ID_WIDTH) .. WRITER
       table.insert(line.entries, 1, formatEntry(line.now + FREE_MS, CALLED, nobody))
     elseif isFreed or (wasFirst and heldNothing) then

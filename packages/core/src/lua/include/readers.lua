@@ -4,6 +4,7 @@
 
 --- @include time
 
+--- @export
 local SHARED = 'shared'
 
 -- Returns the node's time in ms, or nil and the error to reply with.

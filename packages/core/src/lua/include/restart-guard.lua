@@ -9,6 +9,14 @@
 --- @export
 local FENCES_LOST_MS = 30000
 
+-- The word in the setup of a node that persists every write.
+--- @export
+local DURABLE = 'durable'
+
+-- What the error of a node that abstains begins with.
+--- @export
+local UNGUARDED = 'UNGUARDED '
+
 local ID_FIELD = 'master_replid:'
 local ID_LENGTH = 40
 
@@ -30,14 +38,14 @@ end
 --   nowMs      the node's time, unless the quarantine has ended
 local function readMarker(key, setup)
   local stored = redis.call('GET', key) or ''
-  local marker = {stored = stored, expected = setup, serverId = 'durable', ageMs = math.huge}
+  local marker = {stored = stored, expected = setup, serverId = DURABLE, ageMs = math.huge}
   if stored == setup then return marker end
 
   marker.serverId = readServerId()
   marker.expected = setup .. marker.serverId
   if stored == marker.expected then return marker end
 
-  if setup:find('durable', 1, true) then marker.expected = setup end
+  if setup:find(DURABLE, 1, true) then marker.expected = setup end
   local time = redis.call('TIME')
   marker.nowMs = time[1] * 1000 + time[2] / 1000
   local prefix = marker.expected .. ' '
@@ -57,7 +65,7 @@ local function acquireWithGuard(markerKey, options, ahead, acquire)
   local marker = readMarker(markerKey, options.guard)
   local abstains = marker.ageMs < quarantineMs
   local reply, taken = acquire(abstains and math.huge or ahead)
-  if abstains and not taken then return redis.error_reply('UNGUARDED ' .. marker.serverId) end
+  if abstains and not taken then return redis.error_reply(UNGUARDED .. marker.serverId) end
 
   -- The time is removed from the marker when not even the quarantine of a client with fencing can last any longer.
   if marker.nowMs and marker.ageMs > quarantineMs + FENCES_LOST_MS then

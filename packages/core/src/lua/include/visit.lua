@@ -8,7 +8,7 @@
 --   role     `reader` if the caller shares the lock with other readers
 --   slack    by how many ms a waiter may be late for its next visit
 --   wake     what the channels of the waiters begin with. Without it, no message is published
---   action   for a release: `undo`, `leave` or `pause` (see `releaseInLine` in line.lua)
+--   action   for a release: `undo`, `leave` or `keepFree` (see `releaseInLine` in line.lua)
 --   held     for a release: how long the lock was held, in ms
 
 -- Reads the longest line. Returns its `number` among the lines, and in `needsLine` whether anybody waits or is about to.
@@ -22,7 +22,7 @@ local function readVisit(lineKeys, options)
     local stored = redis.pcall('GET', key) or ''
     if not longest or #stored > #longest then longest, number = stored, at end
   end
-  if longest == '' and not options.waiter and options.action ~= 'pause' then
+  if longest == '' and not options.waiter and options.action ~= 'keepFree' then
     return {needsLine = false, number = number}
   end
   return {

@@ -1,6 +1,6 @@
 import type { HolderDelay } from "../../acquire/wait-policy.ts";
 import { roundTimeoutMs, type Settings } from "../../base/settings.ts";
-import { READER_ANNOUNCE_WRITER } from "../../lua/scripts.generated.ts";
+import { READER_ANNOUNCE_WRITER, SHARED } from "../../lua/scripts.generated.ts";
 import type { NodeGroup } from "../../nodes/node-group.ts";
 import { requestVote } from "../../nodes/run-script.ts";
 import { publishOptions } from "../../nodes/script.ts";
@@ -24,7 +24,7 @@ export class WriterAnnouncement {
   /** Announces the writer until its next attempt, if readers hold the lock. Does not change the delay. */
   readonly holderDelay: HolderDelay = (delayMs, { id }) => {
     const limitMs = roundTimeoutMs(this.#nodeGroup.nodes, this.#settings);
-    if (id === "shared") this.#send(delayMs + limitMs);
+    if (id === SHARED) this.#send(delayMs + limitMs);
     return delayMs;
   };
 
