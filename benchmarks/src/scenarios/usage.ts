@@ -156,14 +156,12 @@ function createChart(columns: readonly Column[]): Chart {
   return {
     title: "Free locks per second",
     subtitle: `${MANY} at a time, on ioredis. More is better.`,
-    groups: columns
-      .filter(({ delayMs }) => delayMs === 0)
-      .map((column) => ({
-        title: describeSetting(column),
-        bars: shown.map(({ name, kind }) => {
-          const value = countPerSecond(column.many[name] ?? []);
-          return { label: name, value, text: rounded(value), kind };
-        }),
-      })),
+    groups: columns.map((column) => ({
+      title: describeSetting(column),
+      bars: shown.map(({ name, kind }) => {
+        const value = countPerSecond(column.many[name] ?? []);
+        return { label: name, value, text: rounded(value), kind };
+      }),
+    })),
   };
 }
