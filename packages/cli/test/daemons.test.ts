@@ -62,8 +62,8 @@ if (isLinux) {
       const daemon = DAEMON.replace("process", "daemon");
       const script = start(redlatch(words), `${daemon}; ${STEP} ${WORK}`);
       const daemonPid = Number(await script.hears(/(?<=daemon )\d+/));
-      // In the foreground, redlatch looks at the job only from time to time.
-      if (words.includes("--foreground")) await script.hears(/process/).then(() => sleep(1_500));
+      // In the foreground, redlatch looks at the job every two seconds, or more often.
+      if (words.includes("--foreground")) await script.hears(/process/).then(() => sleep(5_000));
       expect(await findStateAfter(script, end)).toBe("gone");
       expect(processState(daemonPid)).toBe("running");
       process.kill(daemonPid, "SIGKILL");
