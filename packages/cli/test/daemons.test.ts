@@ -70,6 +70,17 @@ if (isLinux) {
     },
   );
 
+  // That is what redlatch sees if it hears of the command's exit before it gets the group's signal.
+  it.concurrent("SIGTERM for only the command in the foreground ends its step", async () => {
+    const script = start(redlatch("run --foreground"), `${STEP} echo command $$ working; wait`);
+    const state = await findStateAfter(script, async ({ hears }) => {
+      const command = Number(await hears(/(?<=command )\d+/));
+      await sleep(5_000);
+      process.kill(command, "SIGTERM");
+    });
+    expect(state).toBe("gone");
+  });
+
   it.concurrent("a daemon that a job starts while it is stopped lives on", async () => {
     const job = `restore() { ${DAEMON}; exit 1; }; trap restore TERM; echo working; sleep 60 & wait`;
     const script = start(redlatch("run"), job);

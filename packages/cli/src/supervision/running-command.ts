@@ -13,6 +13,9 @@ import { isWindows, ProcessTree, type Selection } from "./process-tree.ts";
 import { startError } from "./start-error.ts";
 import type { Watchdog } from "./watchdog.ts";
 
+/** The signals by which a terminal or a supervisor ends a group of processes. */
+const ENDING_SIGNALS: readonly (string | null)[] = ["SIGHUP", "SIGINT", "SIGQUIT", "SIGTERM"];
+
 /** What to run, and how. */
 export interface CommandSettings {
   /** The program and its arguments. No shell interprets them. */
@@ -175,9 +178,11 @@ export class RunningCommand {
 
   async #waitForEnd(): Promise<number> {
     const exited = new Promise<number>((resolve) => {
-      this.#child.once("exit", (code, signal) =>
-        resolve(code ?? signalExitCode(signal as NodeJS.Signals)),
-      );
+      this.#child.once("exit", (code, signal) => {
+        // If the signal was for the whole group, a busy machine may report it to this process only after the exit.
+        if (this.#settings.foreground && ENDING_SIGNALS.includes(signal)) this.#members.beginStop();
+        resolve(code ?? signalExitCode(signal as NodeJS.Signals));
+      });
     });
     await Promise.race([
       exited.then((exitCode) => this.#endChildren(exitCode)),
