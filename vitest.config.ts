@@ -18,9 +18,10 @@ const QUICK: Readonly<Record<string, readonly string[]>> = {
     "layers",
     "lua-files/{generated,declared-keys}",
     "real-servers/{contention,fencing,sharing}",
+    "workloads",
   ],
   "core-tests-memory": [
-    "memory/!(busy-lock|cost-of-waiting|fairness|permit-turns|reply-order)",
+    "memory/!(busy-lock|fairness|permit-turns|reply-order)",
     "simulation/scenarios/!(restart-guard)",
     "simulation/first-seeds",
   ],

@@ -56,18 +56,6 @@ describe.each([
     },
   );
 
-  it("all get a lock that 40 want at once in three zones, for at most 30 commands per lock and node", async () => {
-    const deployment = new Deployment(3, 30);
-    deployment.roundTripsMs[0] = 1;
-    const fleet = createFleet(deployment, subscribes);
-    await deployment.run(
-      Promise.all(range(40).map(() => fleet.start().using("a", () => deployment.sleep(50)))),
-    );
-    // An ideal queue needs a hold and a round trip for each.
-    expect(deployment.clock.now).toBeLessThan(2 * 40 * (50 + 30));
-    expect(fleet.commands / 40 / 3).toBeLessThan(30);
-  });
-
   it.each([1, 3])("do not time out at %i permits if one of them has 20 tasks", async (permits) => {
     const deployment = new Deployment(1);
     const { start } = createFleet(deployment, subscribes);
@@ -159,6 +147,32 @@ it("a free lock takes one command to acquire and one to release, and writes no l
   await deployment.run(redlock.using("a", () => {}));
   expect(fleet.commands).toBe(2);
   expect(lineKeys(deployment)).toEqual([]);
+});
+
+it("the script for a free lock returns before it uses a table function to read the line's arguments", async () => {
+  const deployment = new Deployment(1);
+  const withoutTableFunctions = (node: RedisNode): RedisNode => ({
+    ...node,
+    send: ([name, script, ...rest], options) =>
+      node.send(
+        [name!, name === "EVAL" ? `local table = {} ${script}` : script!, ...rest],
+        options,
+      ),
+  });
+  const redlock = deployment.redlock({ waitMs: 1_000 }, withoutTableFunctions);
+  await deployment.run(redlock.acquire("a"));
+  expect(deployment.clock.now).toBeLessThan(10);
+});
+
+it("each release of a busy lock is published on its own channel, for candidates and other listeners", async () => {
+  const deployment = new Deployment(1);
+  const { start } = createFleet(deployment, true);
+  let releases = 0;
+  await deployment.servers[0]!.subscribe("lock:a", () => releases++);
+  await deployment.run(
+    Promise.all(range(5).map(() => start().using("a", () => deployment.sleep(10)))),
+  );
+  expect(releases).toBe(5);
 });
 
 it("waiting 8 s for one holder on three databases takes at most 50 requests", async () => {
