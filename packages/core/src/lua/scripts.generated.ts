@@ -140,6 +140,9 @@ end
 local function formatEntry(deadline, state, name)
   return string.format('%012.0f', deadline) .. state .. name
 end
+local function readProcessId(entry)
+  return entry:sub(26, 26 + 12 - 1)
+end
 local function isReader(entry)
   return entry ~= nil and entry:sub(38) == 'r'
 end
@@ -234,14 +237,20 @@ local function standInLine(line, delayMs, slackMs)
   table.insert(line.entries, line.waitersAhead + 1, formatEntry(deadline, '-', line.ownName))
   line.lastTicket = math.max(line.lastTicket, readNumber(line.ownName, 1))
 end
+local function countBeforeOwnProcess(line)
+  local ownId = line.ownName and line.ownName:sub(12 + 1, 12 + 12)
+  for at = 1, line.waitersAhead do
+    if readProcessId(line.entries[at]) == ownId then return at - 1 end
+  end
+  return line.waitersAhead
+end
 local function callNext(line, channel, count, skipsCalled)
   for at = 1, count do
     local entry = line.entries[at]
     local wasCalled = entry:sub(13, 13) == 'c'
     if not wasCalled then
       line.entries[at] = formatEntry(readNumber(entry, 1), 'c', entry:sub(14))
-      local processId = entry:sub(26, 26 + 12 - 1)
-      if channel then redis.pcall('PUBLISH', channel .. ':' .. processId, '') end
+      if channel then redis.pcall('PUBLISH', channel .. ':' .. readProcessId(entry), '') end
     end
     local sharesWithNext = isReader(entry) and isReader(line.entries[at + 1])
     if not sharesWithNext and not (wasCalled and skipsCalled) then return end
@@ -264,7 +273,7 @@ local function acquireInLine(visit, acquire, permits)
     return reply
   end
   local delayMs = planNextVisit(line, isLeftToOthers)
-  if isLeftToOthers then callNext(line, visit.channel, line.waitersAhead, false) end
+  if isLeftToOthers then callNext(line, visit.channel, countBeforeOwnProcess(line), false) end
   standInLine(line, delayMs, visit.slackMs)
   local failure = writeLine(line)
   if failure and failure.err:find('READONLY', 1, true) then return failure end
@@ -563,7 +572,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "a0238b7dba18c8187e5d4c83de14dca9fad88093",
+  "8d7d7cb6fbd3e1152fd94442d2d849d63ce0741a",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_LINE,
@@ -577,7 +586,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "af937c65ccf55649dc9c6dc9ebdbd63c3401822d",
+  "3c5840d87a2d3b0fca7e3b0a3818e6cd473ea518",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -624,7 +633,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "5a85d59c02009bab382e8ca5d08e529d56d96edb",
+  "c5541f9614e9f2deb50f5e7445aebd52423f25bd",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -657,7 +666,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "b59a0ad68bde076b2ed4f8244ecea70efac8e55d",
+  "ea4b4e0ca85691ed4e4ad90629993e4d75c38315",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -798,7 +807,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "cfd8f1da0221e1ae065a8f9d8924d8a2f132ef0e",
+  "670b8c00d621886d620be86dc4c406e7d9352d6f",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -849,7 +858,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "9f41480f3daa937a0cc9a052ddf523abcf3aad57",
+  "edbc926d22c175a568e8bcbfab92003a6b9629d8",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -870,7 +879,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "dff09b7f0eb32ea00240b498937f67ab39c94e88",
+  "6f1c9d99473c928cd5509f12f920634fbc98eb2e",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -988,7 +997,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "d524fe33ec76b8c24783fd6c76a8f8980fea2134",
+  "8201cde9a1007164cd6f2e2c666c2371e2d86ac6",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,

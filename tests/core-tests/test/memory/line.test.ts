@@ -242,3 +242,27 @@ it("a release wakes a task of the same process that polls for a permit", async (
   await deployment.run(Promise.all([lease.release(), waiting]));
   expect(deployment.clock.now).toBeLessThan(3_600);
 });
+
+it.each([
+  ["a reader", "write", "read"],
+  ["a writer", "read", "write"],
+] as const)(
+  "a process that waits behind %s with both kinds of call gets the lock as soon as it is released",
+  async (_, first, second) => {
+    const deployment = new Deployment(1);
+    const fleet = createFleet(deployment, true);
+    const [holder, both, last] = range(3).map(() => new ReadWriteLock(fleet.start(), "a"));
+    const lease = await deployment.run(holder![second].acquire());
+    const calls: Promise<void>[] = [];
+    for (const side of [both![first], both![second], last!.write]) {
+      calls.push(side.using(() => {}));
+      await deployment.clock.advance(200);
+    }
+    fleet.commands = 0;
+    await deployment.clock.advance(2_000);
+    expect(fleet.commands).toBeLessThan(20);
+    const releasedMs = deployment.clock.now;
+    await deployment.run(Promise.all([lease.release(), ...calls]));
+    expect(deployment.clock.now - releasedMs).toBeLessThan(15);
+  },
+);

@@ -88,6 +88,10 @@ local function formatEntry(deadline, state, name)
   return string.format(NUMBER_FORMAT, deadline) .. state .. name
 end
 
+local function readProcessId(entry)
+  return entry:sub(PROCESS_ID_AT, PROCESS_ID_AT + PROCESS_ID_WIDTH - 1)
+end
+
 local function isReader(entry)
   return entry ~= nil and entry:sub(ROLE_AT) == READER
 end
@@ -219,6 +223,15 @@ local function standInLine(line, delayMs, slackMs)
   line.lastTicket = math.max(line.lastTicket, readNumber(line.ownName, TICKET_IN_NAME_AT))
 end
 
+-- Returns how many waiters stand before the caller, and before every other waiter of its process.
+local function countBeforeOwnProcess(line)
+  local ownId = line.ownName and line.ownName:sub(TICKET_WIDTH + 1, TICKET_WIDTH + PROCESS_ID_WIDTH)
+  for at = 1, line.waitersAhead do
+    if readProcessId(line.entries[at]) == ownId then return at - 1 end
+  end
+  return line.waitersAhead
+end
+
 -- Tells the first waiter that the lock is free, and if that is a reader also the readers next to it. Looks at the first
 -- `count` entries only. With `skipsCalled` it goes on to the first waiter that has not been called yet, so that each
 -- release of a permit calls another one. Deadlines stay, because a waiter that polls hears no call.
@@ -228,8 +241,7 @@ local function callNext(line, channel, count, skipsCalled)
     local wasCalled = entry:sub(STATE_AT, STATE_AT) == CALLED
     if not wasCalled then
       line.entries[at] = formatEntry(readNumber(entry, DEADLINE_AT), CALLED, entry:sub(NAME_AT))
-      local processId = entry:sub(PROCESS_ID_AT, PROCESS_ID_AT + PROCESS_ID_WIDTH - 1)
-      if channel then redis.pcall('PUBLISH', channel .. ':' .. processId, '') end
+      if channel then redis.pcall('PUBLISH', channel .. ':' .. readProcessId(entry), '') end
     end
     local sharesWithNext = isReader(entry) and isReader(line.entries[at + 1])
     if not sharesWithNext and not (wasCalled and skipsCalled) then return end
@@ -269,9 +281,9 @@ local function acquireInLine(visit, acquire, permits)
   end
 
   -- 5. Otherwise the caller stands in the line until its next visit. If the lock is free, it calls the first waiter.
-  --    Waiters only call earlier ones, so two cannot keep waking each other.
+  --    A call wakes all waiters of a process. So a process calls only earlier ones, or they would keep waking each other.
   local delayMs = planNextVisit(line, isLeftToOthers)
-  if isLeftToOthers then callNext(line, visit.channel, line.waitersAhead, false) end
+  if isLeftToOthers then callNext(line, visit.channel, countBeforeOwnProcess(line), false) end
   standInLine(line, delayMs, visit.slackMs)
   local failure = writeLine(line)
   -- A waiter has to learn that it talks to a replica. It would never stand in the line there, and may never try
