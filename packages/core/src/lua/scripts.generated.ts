@@ -183,6 +183,7 @@ local function readLine(visit)
     moved = #stored > 54 and readNumber(stored, 19) or now,
     lastTicket = readNumber(stored, 31),
     pace = math.min(readNumber(stored, 43), 12000),
+    isPaceGuessed = stored:sub(43, 43) == '+',
     ownRole = ownRole,
     ownName = visit.waiter and visit.waiter .. ownRole,
   }
@@ -193,17 +194,20 @@ local function writeLine(line)
   local entries = table.concat(line.entries, '', 1, math.min(#line.entries, 128))
   local isRenewed = line.ownName and line.stored ~= ''
   if not isRenewed and entries == line.stored:sub(54 + 1) then return nil end
-  local header = 'line1 ' .. string.format('%012.0f%012.0f%012.0f%012.3f', line.now, line.moved, line.lastTicket, line.pace)
+  local format = line.isPaceGuessed and '%012.0f%012.0f%012.0f%+012.3f' or '%012.0f%012.0f%012.0f%012.3f'
+  local header = 'line1 ' .. string.format(format, line.now, line.moved, line.lastTicket, line.pace)
   local result = redis.pcall('SET', line.key, header .. entries, 'PX', 5000)
   return result.err and result
 end
 local function learnPace(line, holdMs, permits)
   local pace = math.min(holdMs / permits, 1500)
-  if line.pace > 0 then
+  local replacesGuess = line.isPaceGuessed and pace > line.pace
+  if line.pace > 0 and not replacesGuess then
     local limitedMs = math.min(holdMs, 1.5 * line.pace * permits * permits)
     pace = (permits * line.pace + limitedMs) / (permits + 1)
   end
   line.pace = math.max(1, pace)
+  line.isPaceGuessed = false
   line.moved = line.now
 end
 local function learnFromFreeLock(line, permits)
@@ -214,6 +218,7 @@ local function learnFromFreeLock(line, permits)
     learnPace(line, holdMs, permits)
   elseif holdMs > 25 then
     learnPace(line, math.min(holdMs, 100 * permits), permits)
+    line.isPaceGuessed = true
   end
 end
 local function planNextVisit(line, isFree)
@@ -572,7 +577,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "8d7d7cb6fbd3e1152fd94442d2d849d63ce0741a",
+  "a4f4f6f913e94532bf1135867d7de58c4352a57c",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_LINE,
@@ -586,7 +591,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "3c5840d87a2d3b0fca7e3b0a3818e6cd473ea518",
+  "9c8b1b354f55c4e1e9f7fd4adc5596b2c0117b6a",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -633,7 +638,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "c5541f9614e9f2deb50f5e7445aebd52423f25bd",
+  "f87e46bf544e61bd469e11590ef2e641136815ce",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -666,7 +671,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "ea4b4e0ca85691ed4e4ad90629993e4d75c38315",
+  "c7e1b59a3881ad4b2cacd5672569e797ee191a0f",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -807,7 +812,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "670b8c00d621886d620be86dc4c406e7d9352d6f",
+  "a04c6608503f9bab171d126828722cd22b9d7405",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -858,7 +863,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "edbc926d22c175a568e8bcbfab92003a6b9629d8",
+  "4caf493bf4fcb762ee702fafd3f36ad8d282b821",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -879,7 +884,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "6f1c9d99473c928cd5509f12f920634fbc98eb2e",
+  "3c4cf8f1bf3dc412ff3233b175225e9bd7ab8bf2",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -997,7 +1002,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "8201cde9a1007164cd6f2e2c666c2371e2d86ac6",
+  "b034d77d3a327de9fd797bbdfca78dc59a633fa7",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,

@@ -26,7 +26,7 @@ local MOST_WAITERS = 128
 -- further one pauses a quarter more. Too low a guess costs a few visits, and too high a one leaves the lock idle.
 local FIRST_VISIT_MS = 25
 
--- The slowest pace that a line concludes from one unreported hold. Often that long hold is why there is a line at all.
+-- The slowest pace that a line guesses from the hold during which it has formed. Often that hold is unusually long.
 local FIRST_PACE_MS = 100
 
 -- Beyond this pace all waiters take the longest pause anyway. The limit keeps a pace within its field.
@@ -59,6 +59,10 @@ local MOVED_AT = 19
 local LAST_TICKET_AT = 31
 local PACE_AT = 43
 local HEADER_WIDTH = 54
+
+-- A pace that is only a guess has a sign. Versions that do not know this read the same number.
+local GUESS_SIGN = '+'
+local HEADER_FORMAT_WITH_GUESS = '%012.0f%012.0f%012.0f%+012.3f'
 
 -- An entry is the deadline of the waiter's next visit, whether the waiter has been called, and its name. The name is
 -- its ticket, its process ID and its role, so names sort by ticket.
@@ -143,6 +147,7 @@ local function readLine(visit)
     moved = #stored > HEADER_WIDTH and readNumber(stored, MOVED_AT) or now,
     lastTicket = readNumber(stored, LAST_TICKET_AT),
     pace = math.min(readNumber(stored, PACE_AT), SLOWEST_PACE_MS),
+    isPaceGuessed = stored:sub(PACE_AT, PACE_AT) == GUESS_SIGN,
     ownRole = ownRole,
     -- Nil if the caller has no ticket.
     ownName = visit.waiter and visit.waiter .. ownRole,
@@ -158,7 +163,8 @@ local function writeLine(line)
   local isRenewed = line.ownName and line.stored ~= ''
   if not isRenewed and entries == line.stored:sub(HEADER_WIDTH + 1) then return nil end
 
-  local header = VERSION .. string.format(HEADER_FORMAT, line.now, line.moved, line.lastTicket, line.pace)
+  local format = line.isPaceGuessed and HEADER_FORMAT_WITH_GUESS or HEADER_FORMAT
+  local header = VERSION .. string.format(format, line.now, line.moved, line.lastTicket, line.pace)
   local result = redis.pcall('SET', line.key, header .. entries, 'PX', LINE_TTL_MS)
   return result.err and result
 end
@@ -167,15 +173,18 @@ end
 
 -- Adjusts the pace to a hold that has ended. It falls fast and rises slowly, so that one long hold puts nobody to
 -- sleep. The permits of a semaphore often expire together, so the hold of one of them counts only for a part.
+-- If the pace is only a guess, a longer hold replaces it.
 local function learnPace(line, holdMs, permits)
   local pace = math.min(holdMs / permits, LONGEST_VISIT_MS)
-  if line.pace > 0 then
+  local replacesGuess = line.isPaceGuessed and pace > line.pace
+  if line.pace > 0 and not replacesGuess then
     -- Each permit is held for `permits` paces, and the weight of one hold is smaller by that factor, too. So the limit
     -- grows with the square.
     local limitedMs = math.min(holdMs, LONGEST_HOLD * line.pace * permits * permits)
     pace = (permits * line.pace + limitedMs) / (permits + 1)
   end
   line.pace = math.max(1, pace)
+  line.isPaceGuessed = false
   line.moved = line.now
 end
 
@@ -192,6 +201,7 @@ local function learnFromFreeLock(line, permits)
   elseif holdMs > FIRST_VISIT_MS then
     -- A shorter first hold may have been a split vote.
     learnPace(line, math.min(holdMs, FIRST_PACE_MS * permits), permits)
+    line.isPaceGuessed = true
   end
 end
 
