@@ -37,7 +37,9 @@ const INCLUDE_ACQUIRE_KEYS = `local function acquireKeys(keys, fences, value, tt
     local toExceed = isFar and math.max(largest, nowUs) or largest
     return string.format(reply == 1 and 'fence %.0f' or 'again %.0f', toExceed)
   end
-  raiseFences(fences, options.fence, options.fenceTtl)
+  for _, key in ipairs(fences) do
+    redis.call('SET', key, options.fence, 'PX', options.fenceTtl)
+  end
   return reply
 end
 `;
@@ -591,7 +593,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "9c8b1b354f55c4e1e9f7fd4adc5596b2c0117b6a",
+  "a95720c9d2d426f7fd0f59affb26e938a0129813",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -748,7 +750,7 @@ return marker.serverId .. ' ' .. math.ceil(math.max(0, quarantineMs - ageMs))
 );
 
 export const ONCE_ACQUIRE: Script = /* @__PURE__ */ script(
-  "4d65767cc9cd40264962ddbeba0c86a20a54c77e",
+  "8851c2eeed5703516c52ca2d0d4419f17600da9a",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -812,7 +814,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "a04c6608503f9bab171d126828722cd22b9d7405",
+  "3ad06452073d543e138e1565d0c8792a4eba4411",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,

@@ -28,6 +28,8 @@ local function acquireKeys(keys, fences, value, ttl, options, ahead)
     local toExceed = isFar and math.max(largest, nowUs) or largest
     return string.format(reply == 1 and 'fence %.0f' or 'again %.0f', toExceed)
   end
-  raiseFences(fences, options.fence, options.fenceTtl)
+  for _, key in ipairs(fences) do
+    redis.call('SET', key, options.fence, 'PX', options.fenceTtl)
+  end
   return reply
 end
