@@ -1,31 +1,48 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../src/runtime/clock.ts";
 
-const LONGEST_TIMER_MS = 2 ** 31 - 1;
-
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it.each([10, LONGEST_TIMER_MS, LONGEST_TIMER_MS + 1, 2.5 * LONGEST_TIMER_MS])(
-  "a wait by the system's clock calls back once after %d ms, even if no single timer lasts so long",
-  (delayMs) => {
-    const callback = vi.fn();
-    systemClock.after(delayMs, callback);
-    vi.advanceTimersByTime(delayMs - 1);
-    expect(callback).toHaveBeenCalledTimes(0);
-    vi.advanceTimersByTime(1);
-    expect(callback).toHaveBeenCalledTimes(1);
-    expect(vi.getTimerCount()).toBe(0);
-  },
+function expectCallAfter(delayMs: number): void {
+  const callback = vi.fn();
+  systemClock.after(delayMs, callback);
+  vi.advanceTimersByTime(delayMs - 1);
+  expect(callback).toHaveBeenCalledTimes(0);
+  vi.advanceTimersByTime(1);
+  expect(callback).toHaveBeenCalledTimes(1);
+  expect(vi.getTimerCount()).toBe(0);
+}
+
+it.each([10, 1_000, 1_001, 2_000, 3_600_500])(
+  "a wait by the system's clock calls back once after %d ms",
+  expectCallAfter,
 );
 
-it.each([0, LONGEST_TIMER_MS, 3 * LONGEST_TIMER_MS])(
-  "an endless wait by the system's clock can be cancelled after %d ms",
-  (passedMs) => {
-    const cancel = systemClock.after(Infinity, vi.fn());
-    vi.advanceTimersByTime(passedMs);
+it("a long wait by the system's clock ends under fake timers that leave the clocks alone", () => {
+  vi.useRealTimers();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  expectCallAfter(3_600_500);
+});
+
+it("a long wait by the system's clock counts the time for which the process was frozen", () => {
+  const callback = vi.fn();
+  systemClock.after(10_000, callback);
+  const now = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 60_000);
+  vi.advanceTimersByTime(1_001);
+  now.mockRestore();
+  expect(callback).toHaveBeenCalledTimes(1);
+});
+
+it.each([2 ** 31, Infinity])(
+  "a wait of %d ms by the system's clock does not end early, and can be cancelled",
+  (delayMs) => {
+    const callback = vi.fn();
+    const cancel = systemClock.after(delayMs, callback);
+    vi.advanceTimersByTime(60_000);
     expect(vi.getTimerCount()).toBe(1);
     cancel();
     expect(vi.getTimerCount()).toBe(0);
+    expect(callback).toHaveBeenCalledTimes(0);
   },
 );

@@ -1,6 +1,7 @@
 import type { RedisNode, ReleaseOutcome, Vote } from "@redlatch/core";
+import { systemClock } from "../../core/src/runtime/clock.ts";
 import { RELEASE } from "./lua/scripts.generated.ts";
-import { readReplies, startTimer } from "./timing.ts";
+import { readReplies } from "./timing.ts";
 
 const NEVER = new AbortController().signal;
 
@@ -46,15 +47,15 @@ export function decideRelease(
       votes.push(...more);
       const outcome = findOutcome(votes, nodes.length, options);
       if (!outcome) return;
-      clearTimeout(timer);
+      cancelTimeout();
       resolve({ outcome, votes: [...votes] });
     };
-    const timer = startTimer(async () => {
+    const cancelTimeout = systemClock.after(limitMs, async () => {
       await readReplies();
       const cause = new Error(`no answer within ${Math.ceil(limitMs)} ms`);
       const silent = nodes.filter(({ name }) => !votes.some(({ node }) => node === name));
       count(...silent.map(({ name }): Vote => ({ node: name, outcome: "failed", cause })));
-    }, limitMs);
+    });
     for (const answer of answers) answer.then(count);
   });
 }

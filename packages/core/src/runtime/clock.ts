@@ -20,31 +20,37 @@ export interface Instant {
 }
 
 /**
- * The longest timer that watches a deadline, in milliseconds. After the machine has slept, a longer one would fire much
- * too late.
+ * The longest timer, in milliseconds. After the machine has slept, a longer one would fire much too late. And a test
+ * that runs its pending fake timers would jump so far that its leases expire.
  */
 export const WATCH_STEP_MS = 1_000;
-
-/** Longer delays overflow a 32-bit timer and would fire at once. */
-const MAX_STEP_MS = 2 ** 31 - 1;
 
 // Reads the globals at each call, because fake timers replace them.
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
   after(delayMs, callback, background = false) {
-    if (delayMs > MAX_STEP_MS) {
-      const startRest = (): void => {
-        cancel = systemClock.after(delayMs - MAX_STEP_MS, callback, background);
-      };
-      let cancel = systemClock.after(MAX_STEP_MS, startRest, background);
-      return () => cancel();
-    }
+    if (delayMs > WATCH_STEP_MS) return afterSteps(delayMs, callback, background);
     const timer: unknown = setTimeout(callback, delayMs);
     if (background) unref(timer);
     return () => clearTimeout(timer as number);
   },
 };
+
+/** Waits with one short timer after another. */
+function afterSteps(delayMs: number, callback: () => void, background: boolean): () => void {
+  const dueMs = systemClock.monotonicMs() + delayMs;
+  let leftMs = delayMs;
+  const startNextStep = (): void => {
+    // A step ends late if the process is busy or frozen. Under some fake timers, the clock shows no step at all.
+    leftMs = Math.max(0, Math.min(leftMs - WATCH_STEP_MS, dueMs - systemClock.monotonicMs()));
+    const isLast = leftMs <= WATCH_STEP_MS;
+    const stepMs = isLast ? leftMs : WATCH_STEP_MS;
+    cancel = systemClock.after(stepMs, isLast ? callback : startNextStep, background);
+  };
+  let cancel = systemClock.after(WATCH_STEP_MS, startNextStep, background);
+  return () => cancel();
+}
 
 /**
  * Lets the process exit before the timer fires. Node.js and Bun have timer objects, Deno has a function for numbers.

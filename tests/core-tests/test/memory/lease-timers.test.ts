@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Redlock } from "@redlatch/core";
+import { Election, type Lease, once, Redlock } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 
@@ -24,6 +24,29 @@ it("a lease is extended although the timers of an earlier one were cleared", asy
   vi.clearAllTimers();
   const lease = await redlock.acquire("b");
   await vi.advanceTimersByTimeAsync(30_000);
+  expect(lease.isHeld()).toBe(true);
+});
+
+it.each<[string, (redlock: Redlock, lease: Lease) => Promise<unknown>]>([
+  ["an extension", (_, lease) => lease.extend()],
+  ["a wait behind the holder", (redlock) => redlock.acquire("a", { waitMs: 3_600_000 })],
+  ["an endless wait behind the holder", (redlock) => redlock.acquire("a", { waitMs: Infinity })],
+  ["a call without a node timeout", (redlock) => redlock.acquire("b", { nodeTimeoutMs: Infinity })],
+  ["a campaign", (redlock) => new Election(redlock, "a").run(() => {})],
+  ["a call of once", (redlock) => once(redlock, "b", { keepMs: 86_400_000 }, () => 1)],
+  [
+    "a shutdown that drains",
+    (redlock) => redlock.close({ drain: true, waitForLeases: true, graceMs: 60_000 }),
+  ],
+])("a test keeps its lease if it runs the pending fake timers during %s", async (_, begin) => {
+  vi.useFakeTimers();
+  const redlock = new Redlock([memoryNode()]);
+  const lease = await redlock.acquire("a");
+  const startMs = Date.now();
+  begin(redlock, lease).catch(() => {});
+  vi.runOnlyPendingTimers();
+  await vi.runOnlyPendingTimersAsync();
+  expect(Date.now() - startMs).toBeLessThan(3_000);
   expect(lease.isHeld()).toBe(true);
 });
 
