@@ -1,16 +1,15 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { CommandOptions } from "./command-options.ts";
+import { getKnownScripts, type KnownScripts } from "./known-scripts.ts";
 import { CANCELLED, type NodeHealth } from "./node-health.ts";
+import type { ScriptForm } from "./script.ts";
 
 /** How long a command has to reach its node before it may be cancelled, in milliseconds. */
 const DELIVERY_MS = 200;
 
 /** A command that is sent this long after its round began has waited for an earlier one. */
 const WAITED_MS = 10;
-
-/** By node: the scripts whose text was sent in this tick. */
-const textsOfTick = new WeakMap<RedisNode, Set<string>>();
 
 /** Where a command goes, and for which round. */
 export interface CommandTarget {
@@ -29,6 +28,7 @@ export interface CommandTarget {
  */
 export class CancellableCommand extends CommandOptions {
   readonly #target: CommandTarget;
+  readonly #knownScripts: KnownScripts;
   /** When its round began and when it was sent, by the monotonic clock. */
   readonly #startMs: number;
   #sentMs: number | undefined;
@@ -38,6 +38,7 @@ export class CancellableCommand extends CommandOptions {
   constructor(key: string, target: CommandTarget) {
     super(key);
     this.#target = target;
+    this.#knownScripts = getKnownScripts(target.node, target.clock);
     this.#startMs = target.clock.monotonicMs();
   }
 
@@ -51,17 +52,16 @@ export class CancellableCommand extends CommandOptions {
     return this.#state === "cancelled";
   }
 
-  /**
-   * After a cancellation nobody would hear that the node does not know the script. The commands of one tick usually
-   * share a request, so only the first of them needs the text.
-   */
-  override needsText(lua: string): boolean {
-    const { node } = this.#target;
-    const texts = textsOfTick.get(node) ?? new Set();
-    if (texts.has(lua)) return false;
-    textsOfTick.set(node, texts.add(lua));
-    Promise.resolve().then(() => texts.delete(lua));
-    return true;
+  override chooseForm(sha: string): ScriptForm {
+    return this.#knownScripts.chooseForm(sha, this.#target.timeoutMs);
+  }
+
+  override noteRun(sha: string, form: ScriptForm): void {
+    this.#knownScripts.noteRun(sha, form);
+  }
+
+  override noteUnknownScript(): void {
+    this.#knownScripts.noteLoss();
   }
 
   override noteSend(): void {

@@ -1,4 +1,5 @@
 import type { SendOptions } from "../base/redis-node.ts";
+import type { ScriptForm } from "./script.ts";
 
 /** What a driver receives in addition to a command. */
 export class CommandOptions implements SendOptions {
@@ -17,10 +18,16 @@ export class CommandOptions implements SendOptions {
     return this.#controller.signal;
   }
 
-  /** Whether to send a script's text instead of its hash. */
-  needsText(_lua: string): boolean {
-    return false;
+  /** How to send the script with this hash. */
+  chooseForm(_sha: string): ScriptForm {
+    return "hash";
   }
+
+  /** Called when the node has run the script with this hash. */
+  noteRun(_sha: string, _form: ScriptForm): void {}
+
+  /** Called when the node has replied NOSCRIPT. */
+  noteUnknownScript(): void {}
 
   /** Called when the command is passed to the driver. */
   noteSend(): void {}

@@ -21,19 +21,23 @@ export function requestVote(
   isResent?: boolean,
 ): void {
   const { script, keys, args } = call;
-  const sendsText = call.sendsText || options.needsText(script.lua);
+  const form = call.sendsText ? "text" : options.chooseForm(script.sha);
   const command: Command = [
-    sendsText ? "EVAL" : "EVALSHA",
-    sendsText ? script.lua : script.sha,
+    form === "text" ? "EVAL" : "EVALSHA",
+    form === "text" ? script.lua : script.sha,
     String(keys.length),
     ...keys,
     ...args,
   ];
   options.noteSend();
   sendCommand(node, command, options).then(
-    (reply) => onVote(readVote(node, reply, call), isResent),
+    (reply) => {
+      options.noteRun(script.sha, form);
+      onVote(readVote(node, reply, call), isResent);
+    },
     (error) => {
       const vote = failedVote(node.name, call.isSecret ? new Error(error?.message) : error);
+      if (isUnknownScript(vote.cause)) options.noteUnknownScript();
       const next = chooseNextCall(call, vote.cause);
       // Another command would come too late if nobody needs the reply any more.
       if (!next || options.signal.aborted) return onVote(vote, isResent);

@@ -7,6 +7,9 @@ export interface Script {
   readonly lua: string;
 }
 
+/** Whether a command is an EVALSHA with the hash of its script, or an EVAL with the text. */
+export type ScriptForm = "hash" | "text";
+
 /** A script with its keys and arguments. The first argument is the value that the keys have if they are ours. */
 export interface ScriptCall {
   readonly script: Script;

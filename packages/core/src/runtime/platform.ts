@@ -18,9 +18,9 @@ export interface Platform {
    * Whether a command is cancelled when its round no longer needs the answer, to free its connection
    * (`CancellableCommand`). On other runtimes commands go on, so that a late grant is noticed.
    *
-   * With several nodes, cancelling has two consequences. Scripts are sent as text, because nobody would hear NOSCRIPT.
-   * And an extension checks at once whether two nodes are the same server, because it may not know the grant of a
-   * distant one.
+   * With several nodes, cancelling has two consequences. Nobody may hear a NOSCRIPT, so a node gets the text of a
+   * script before its hash (`KnownScripts`). And an extension checks at once whether two nodes are the same server,
+   * because it may not know the grant of a distant one.
    */
   readonly cancelsCommands: boolean;
   /** Whether a release is no longer repeated once a majority is free, which saves connections. */

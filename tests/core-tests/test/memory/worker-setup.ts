@@ -11,7 +11,8 @@ const CONNECTIONS = 6;
 export interface Database {
   readonly memory: MemoryNode;
   roundTripMs: number;
-  state: "up" | "hangs" | "refuses";
+  /** A mute one executes commands but never answers, as if each request ended before the reply. */
+  state: "up" | "hangs" | "refuses" | "mute";
 }
 
 /**
@@ -98,6 +99,7 @@ export class WorkerSetup {
     const answer = url.endsWith("/pipeline")
       ? await Promise.all(JSON.parse(body).map(execute))
       : await execute(JSON.parse(body));
+    if (state === "mute") return new Promise(() => {});
     await this.sleep(roundTripMs / 2);
     const text = async () => JSON.stringify(answer);
     return { ok: true, status: 200, headers: new Headers(), text };

@@ -265,6 +265,48 @@ it("a Worker whose database hangs waits 8 seconds for a holder within 50 request
   expect(worker.requests.length).toBeLessThanOrEqual(50);
 });
 
+describe.each([30, 400, 900])("with a third database %i ms away", (farMs) => {
+  const countTexts = (worker: WorkerSetup): number =>
+    worker.requests.splice(0).join().split('"EVAL"').length - 1;
+
+  /** Each request has its own nodes and Redlock. */
+  async function serveRequests(worker: WorkerSetup, count: number, gapMs: number): Promise<void> {
+    for (let request = 0; request < count; request++) {
+      await worker.run(worker.redlock().using("a", () => {}));
+      await worker.clock.advance(gapMs);
+    }
+  }
+
+  it.each([50, 5_000])(
+    "a warm Worker sends only hashes, with a request every %i ms",
+    async (gapMs) => {
+      const worker = new WorkerSetup([10, 20, farMs]);
+      await serveRequests(worker, 30, gapMs);
+      expect(countTexts(worker)).toBeGreaterThan(0);
+      await serveRequests(worker, 30, gapMs);
+      expect(countTexts(worker)).toBe(0);
+    },
+  );
+
+  it.each([
+    ["hears its replies", "up"],
+    ["hears none of its replies", "mute"],
+  ] as const)("a Worker that %s gives that database its lost scripts again", async (_, state) => {
+    const worker = new WorkerSetup([10, 20, farMs]);
+    const database = worker.database(2);
+    await serveRequests(worker, 3, 2_000);
+    database.memory.flushScripts();
+    database.state = state;
+    await serveRequests(worker, 2, 2_000);
+    const lease = await worker.run(worker.redlock().acquire("b"));
+    await worker.clock.advance(2_000);
+    expect(database.memory.dump()["lock:b"]).toBeDefined();
+    await worker.run(lease.release());
+    await worker.clock.advance(2_000);
+    expect(database.memory.dump()["lock:b"]).toBeUndefined();
+  });
+});
+
 it("locks that a Worker takes together share their requests and the text of their scripts", async () => {
   const worker = new WorkerSetup([30, 30, 30]);
   const redlock = worker.redlock({ onNodeListMismatch: "ignore" });
