@@ -43,7 +43,7 @@ export class LocalOrder {
       if (other.process !== process || !shareKey(other.keys, keys)) continue;
       // Its time is over, although it is not known which event has reported that.
       if ((other.overMs ?? Infinity) < this.#world.nowMs) continue;
-      if (this.#mayPass(attempt, other) || this.#mayPass(other, attempt)) continue;
+      if (this.#mayPass(attempt, other) || this.#isOutOfTurn(other, attempt)) continue;
       this.#violate(
         process,
         keys,
@@ -107,8 +107,18 @@ export class LocalOrder {
   }
 
   /** The last attempt of a call does not wait for the attempt of a call that needs other keys, too. */
-  #mayPass({ process, keys }: Attempt, other: Attempt): boolean {
-    if (other.keys.every((key) => keys.includes(key))) return false;
+  #mayPass(attempt: Attempt, other: Attempt): boolean {
+    const needsOtherKeys = other.keys.some((key) => !attempt.keys.includes(key));
+    return needsOtherKeys && this.#isLast(attempt);
+  }
+
+  /** A last attempt that has passed another call does not delay the queue, so a call for other keys may begin beside it. */
+  #isOutOfTurn(attempt: Attempt, later: Attempt): boolean {
+    return !sameKeys(attempt.keys, later.keys) && this.#isLast(attempt);
+  }
+
+  /** Whether the time of a call for these keys is over. */
+  #isLast({ process, keys }: Attempt): boolean {
     const nowMs = process.clock.monotonicNowMs();
     return this.#operations
       .findOpen("acquire", process, keys)

@@ -79,3 +79,28 @@ it("calls that wait in one process let another process have its turn after a whi
   // Leases go from call to call for 50 retry delays; then the longest wait of others comes in between.
   expect(wonMs).toBeLessThan(50 * 10 + 2 * 100);
 });
+
+it("a call may begin beside a last attempt that has passed a call for more resources", async () => {
+  const holder: Part = async (client) => {
+    const holding = await client.acquire("c");
+    await client.sleep(150);
+    await holding.release();
+  };
+  const caller: Part = async (client) => {
+    await client.sleep(30);
+    const giveUp = (resources: string[]) =>
+      client.acquire(resources, { waitMs: 0 }).then(
+        (holding) => holding.release(),
+        () => {},
+      );
+    const first = giveUp(["a", "b", "c"]);
+    await client.sleep(2);
+    const second = giveUp(["a", "b"]);
+    await (await client.acquire("a")).release();
+    await Promise.all([first, second]);
+  };
+  const link = { leastDelayMs: 2, typicalDelayMs: 0, ordered: true, honoursAbort: false };
+  await expectKept([holder, caller], [], {
+    traits: { resources: ["a", "b", "c"], link: { ...link, rejects: 0 } },
+  });
+});
