@@ -76,6 +76,12 @@ export function findBlockingVote(
 export const isBlockedByQuarantine = (failure: FailedAttempt): boolean =>
   findBlockingVote(failure, (vote) => "quarantinedMs" in vote) !== undefined;
 
+/** Whether another attempt would have failed, too: no majority has answered, or too many nodes have nothing free. */
+export function isConclusive({ isAnswered, votes, undo: { nodes } }: FailedAttempt): boolean {
+  const taken = votes.filter((vote) => vote.outcome === "denied" && !vote.free);
+  return !isAnswered || taken.length > nodes - quorumSize(nodes);
+}
+
 /** Whether any node has granted the attempt. */
 export const hasAnyGrant = ({ votes }: FailedAttempt): boolean =>
   votes.some(({ outcome }) => outcome === "granted");

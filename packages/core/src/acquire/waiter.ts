@@ -4,7 +4,7 @@ import type { Primitive, WrapCall } from "../quorum/primitive.ts";
 import type { Place } from "../waiting/place.ts";
 import type { AttemptPlan } from "./attempt.ts";
 import type { Call } from "./call.ts";
-import type { FailedAttempt } from "./failed-attempt.ts";
+import { type FailedAttempt, isConclusive } from "./failed-attempt.ts";
 import { createRefusal, throwIfUnsupported } from "./refusal.ts";
 
 /**
@@ -47,7 +47,8 @@ export abstract class Waiter implements AttemptPlan {
     if (asksForOtherKeys || isReconnecting || policy.needsNoLock?.()) return false;
 
     throwIfUnsupported(this.call, failure);
-    const keepsTurn = turn.noteFailure(createRefusal.bind(undefined, failure));
+    const refusal = createRefusal.bind(undefined, failure);
+    const keepsTurn = turn.noteFailure(refusal, isConclusive(failure), wait);
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources);
     // A call that has lost its turn waits in the local queue instead.
     return keepsTurn;

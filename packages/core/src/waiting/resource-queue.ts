@@ -1,4 +1,5 @@
 import type { Arrival, QueueEntry } from "./queue-entry.ts";
+import type { AttemptRecord } from "./shared-attempts.ts";
 
 /** The calls of this process for one resource. Only `LocalQueue` changes it. */
 export class ResourceQueue {
@@ -14,6 +15,8 @@ export class ResourceQueue {
   maxCompetitors: number = Infinity;
   /** The calls that have come since the last visit to the line on the nodes. */
   arrival: Arrival | undefined;
+  /** Only for permits and read locks. */
+  attempts: AttemptRecord | undefined;
 
   constructor(capacity: number) {
     this.capacity = capacity;

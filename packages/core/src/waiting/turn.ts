@@ -10,6 +10,7 @@ import type { HeldLock, QueuedLease } from "./held-lock.ts";
 import type { LocalQueue } from "./local-queue.ts";
 import type { Place } from "./place.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
+import type { SharedAttempts } from "./shared-attempts.ts";
 import {
   beginStreak,
   canReuseKeys,
@@ -44,6 +45,7 @@ export class Turn {
   #place: Place | undefined;
   /** Undefined until the call has the lock, or continues the streak of the previous task. */
   #streak: Streak | undefined;
+  #shared: SharedAttempts | undefined;
 
   constructor(host: TurnHost, primitive: Primitive, settings: Settings, place?: Place) {
     this.primitive = primitive;
@@ -61,11 +63,12 @@ export class Turn {
   /** Joins the local queue. */
   request(): void {
     this.queue.enter(this.entry);
+    this.#shared = this.queue.shareAttempts(this.entry);
   }
 
   /** Begins the turn, unless another call of this process comes first. Returns whether the call may attempt. */
   tryBegin(wait: CancellableWait): boolean {
-    return this.queue.begin(this.entry, wait.leftMs() === 0) === undefined;
+    return this.#begin(wait.leftMs() === 0) === undefined;
   }
 
   /**
@@ -81,7 +84,7 @@ export class Turn {
     // After an attempt the event has been emitted already.
     if (!entry.createRefusal) this.#reportWaiting(wait.leftMs());
     // A listener of that event may have released the lock.
-    let predecessor = queue.begin(entry);
+    let predecessor = this.#begin(false);
     // If the predecessor has no lease yet, its attempt will soon be over.
     let reserves = !predecessor?.lease;
     let stepMs = hasSeveralResources ? retryDelayMs / YIELDING_RATIO : Infinity;
@@ -89,9 +92,10 @@ export class Turn {
     wait.onStop = () => queue.park(entry, undefined);
     while (predecessor) {
       const sleepMs = Math.min(stepMs, wait.leftMs());
-      await wait.sleep(sleepMs, (wake) => queue.park(entry, wake, reserves));
+      const hasTurn = await wait.sleep(sleepMs, (wake) => queue.park(entry, wake, reserves));
       const isLast = wait.leftMs() === 0;
-      predecessor = queue.begin(entry, isLast);
+      if (isLast && !hasTurn && this.#shared) await this.#throwIfRefused(this.#shared, wait);
+      predecessor = this.#begin(isLast);
       if (predecessor && isLast) throw entry.createLocalRefusal(predecessor);
       reserves = !reserves;
       if (hasSeveralResources) stepMs = reserves ? retryDelayMs : retryDelayMs * YIELDING_RATIO;
@@ -123,8 +127,14 @@ export class Turn {
     return { lock, leftMs };
   }
 
-  /** Notes a failed attempt. Returns whether the call keeps its turn, or has to wait for an earlier call. */
-  noteFailure(createRefusal: CreateRefusal): boolean {
+  /**
+   * Notes a failed attempt. Returns whether the call keeps its turn, or has to wait for an earlier call.
+   *
+   * @param isConclusive - Whether the attempts of other calls would have failed, too.
+   */
+  noteFailure(createRefusal: CreateRefusal, isConclusive: boolean, wait: CancellableWait): boolean {
+    if (isConclusive) this.#shared?.noteRefusal(createRefusal, wait);
+    else this.#shared?.noteFree();
     return this.queue.fail(this.entry, createRefusal);
   }
 
@@ -143,6 +153,7 @@ export class Turn {
     // The previous task may have left its keys to this call just when the caller stopped waiting.
     const succession = this.queue.takeSuccession(this.entry);
     if (succession?.reusesKeys) succession.lock.claim.release({ publishes: this.settings.wakeUp });
+    this.#shared?.end();
     this.queue.leave(this.entry);
   }
 
@@ -154,6 +165,7 @@ export class Turn {
   /** Notes that the call has a lease. */
   hold(lease: QueuedLease): void {
     const place = this.#place;
+    this.#shared?.noteFree();
     this.#streak ??= this.#beginStreak();
     // The readers that have waited behind this one's ticket pass the line with it.
     const leadsReaders = this.primitive.capacity === Infinity && place?.hasWaited;
@@ -198,6 +210,21 @@ export class Turn {
     if (this.#nodeGroup.isOrdered && !hasStreakEnded) leave();
     else round.onDecision(majorityAnswer, leave);
     return round;
+  }
+
+  /** Lets the call attempt, unless another one comes first. Returns that one. */
+  #begin(isLast: boolean): QueueEntry | undefined {
+    const predecessor = this.queue.begin(this.entry, isLast);
+    if (!predecessor) this.#shared?.noteAttempt(isLast);
+    return predecessor;
+  }
+
+  /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */
+  async #throwIfRefused(shared: SharedAttempts, wait: CancellableWait): Promise<void> {
+    this.queue.park(this.entry, undefined);
+    // An attempt in progress may find that permits have become free since the last refusal.
+    if (shared.lastAttempt) await wait.race(shared.lastAttempt);
+    if (shared.refusal) throw shared.refusal(this.primitive.resources);
   }
 
   #beginStreak(): Streak {

@@ -77,25 +77,92 @@ it("a call with waitMs 0 sends nothing if its process holds all permits", async 
   await releaseAll(setup, leases);
 });
 
-it.each([0, 500])(
-  "each further call with waitMs %i that gives up on a full semaphore costs one command",
-  async (waitMs) => {
-    const setup = createDistantNode();
-    const others = await setup.run(
-      times(3, () => new Semaphore(setup.redlock(), "api", 3).acquire()),
-    );
-    const semaphore = new Semaphore(setup.redlock(), "api", 3);
-    const waiter = semaphore.acquire();
-    await setup.clock.advance(100);
-    const sent = setup.sent().length;
-    await setup.run(times(100, () => semaphore.acquire({ waitMs }).catch(() => {})));
-    // The rest are the visits of the first waiter.
-    expect(setup.sent().length - sent).toBeGreaterThanOrEqual(100);
-    expect(setup.sent().length - sent).toBeLessThan(130);
+/** A semaphore whose permits another process holds, and for which one task of this process has waited for a while. */
+async function waitForFullSemaphore(permits: number, retryDelayMs: number) {
+  const setup = createDistantNode();
+  const there = new Semaphore(setup.redlock(), "api", permits, { ttlMs: 60_000 });
+  const others = await setup.run(times(permits, () => there.acquire()));
+  const semaphore = new Semaphore(setup.redlock(), "api", permits, { retryDelayMs });
+  const waiter = semaphore.using({ waitMs: 60_000 }, () => {});
+  await setup.clock.advance(1_000);
+  const end = async (): Promise<void> => {
     await releaseAll(setup, others);
-    await setup.release(await setup.run(waiter));
+    await setup.run(waiter);
+  };
+  return { setup, semaphore, others, end };
+}
+
+it.each([
+  ["each ask with a waitMs of 0", 0, 100],
+  ["share one attempt if none was sent since they began", 20, 1],
+])("100 calls that give up on a full semaphore %s", async (_, waitMs, commands) => {
+  const { setup, semaphore, end } = await waitForFullSemaphore(3, 5_000);
+  const sent = setup.sent().length;
+  const errors = await setup.run(times(100, () => semaphore.acquire({ waitMs }).catch((e) => e)));
+  expect(setup.sent().length - sent).toBe(commands);
+  expect(new Set(errors).size).toBe(100);
+  for (const error of errors)
+    expect(error).toMatchObject({ code: "RESOURCE_HELD", votes: [{ outcome: "denied" }] });
+  await end();
+});
+
+it("a call that gives up on a full semaphore does not ask if an attempt since it began has found all permits held", async () => {
+  const { setup, semaphore, end } = await waitForFullSemaphore(3, 100);
+  const sent = setup.sent().length;
+  const giveUp = (waitMs: number) => semaphore.acquire({ waitMs }).catch(() => {});
+  await setup.run(
+    Promise.all(Array.from({ length: 20 }, (_, index) => giveUp(3_000 + 30 * index))),
+  );
+  // These are the visits of the first waiter.
+  expect(setup.sent().length - sent).toBeLessThan(5);
+  await end();
+});
+
+it.each([3, 30])(
+  "calls with a short waitMs get all of %i permits that were released after their process last asked",
+  async (permits) => {
+    const { setup, semaphore, others, end } = await waitForFullSemaphore(permits, 5_000);
+    const calls = times(permits, () => semaphore.acquire({ waitMs: 50 }));
+    await releaseAll(setup, others);
+    await releaseAll(setup, await setup.run(calls));
+    await end();
   },
 );
+
+it("calls that were refused together get the permits that are released just before their time is over", async () => {
+  const setup = createDistantNode();
+  const there = new Semaphore(setup.redlock(), "api", 5);
+  const others = await setup.run(times(5, () => there.acquire()));
+  const semaphore = new Semaphore(setup.redlock(), "api", 5, { retryDelayMs: 5_000 });
+  const calls = times(5, () => semaphore.acquire({ waitMs: 200 }));
+  await setup.clock.advance(150);
+  await releaseAll(setup, others);
+  await releaseAll(setup, await setup.run(calls));
+});
+
+it("calls that share their last attempt all learn in time that the node hangs", async () => {
+  const { setup, semaphore, end } = await waitForFullSemaphore(3, 5_000);
+  setup.node(0).memory.hang();
+  const startMs = setup.clock.now;
+  const options = { waitMs: 20, nodeTimeoutMs: 100 };
+  const errors = await setup.run(times(10, () => semaphore.acquire(options).catch((e) => e)));
+  expect(errors.map(({ code }) => code)).toEqual(Array(10).fill("QUORUM_UNREACHABLE"));
+  expect(setup.clock.now - startMs).toBeLessThan(150);
+  setup.node(0).memory.resume();
+  await end();
+});
+
+it("a call goes on if the call whose last attempt it shares is aborted", async () => {
+  const { setup, semaphore, others, end } = await waitForFullSemaphore(3, 5_000);
+  const controller = new AbortController();
+  const first = semaphore.acquire({ waitMs: 50, signal: controller.signal }).catch(() => "aborted");
+  const second = semaphore.acquire({ waitMs: 50 });
+  setup.clock.after(50 + ROUND_TRIP_MS / 2, () => controller.abort());
+  await releaseAll(setup, others);
+  await setup.release(await setup.run(second));
+  expect(await first).toBe("aborted");
+  await end();
+});
 
 it("a call that gives up does not take the calls that came with it out of the line", async () => {
   const setup = createDistantNode();

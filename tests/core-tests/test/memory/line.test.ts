@@ -1,4 +1,10 @@
-import { ReadWriteLock, type RedisNode, type Redlock, Semaphore } from "@redlatch/core";
+import {
+  type NamedLock,
+  ReadWriteLock,
+  type RedisNode,
+  type Redlock,
+  Semaphore,
+} from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { createLock, Deployment } from "./deployment.ts";
 
@@ -252,7 +258,7 @@ it.each([
     const deployment = new Deployment(1);
     const fleet = createFleet(deployment, true);
     const [holder, both, last] = range(3).map(() => new ReadWriteLock(fleet.start(), "a"));
-    const lease = await deployment.run(holder![second].acquire());
+    const lease = await deployment.run((holder![second] as NamedLock).acquire());
     const calls: Promise<void>[] = [];
     for (const side of [both![first], both![second], last!.write]) {
       calls.push(side.using(() => {}));
