@@ -51,3 +51,59 @@ describe.each(releasesSince("224e1bb"))("beside %s", (release) => {
     },
   );
 });
+
+describe.each(releasesSince("260c9c4e"))("beside %s", (release) => {
+  const loadEarlier = (): Promise<Core> =>
+    import(pathToFileURL(builds.program(release, "core")).href);
+
+  // Versions that name a line differently stand in two lines, and the pollers of one of them starve.
+  it.each(["", "app:", "{app}:"])(
+    "lines and channels keep their names with the client's prefix %j",
+    async (keyPrefix) => {
+      const collectNames = async (core: Core): Promise<string[]> => {
+        const deployment = new Deployment(1);
+        const names = new Set<string>();
+        const record = (node: current.RedisNode): current.RedisNode => ({
+          ...node,
+          keyPrefix,
+          send(command, options) {
+            for (const word of command.slice(2)) if (word.includes("lock:")) names.add(word);
+            return node.send(command, options);
+          },
+          subscribe(channel, listener) {
+            names.add(`SUBSCRIBE ${channel.replace(/:[\da-f]{12}$/, ":<process>")}`);
+            return deployment.servers[0]!.subscribe(channel, listener);
+          },
+        });
+        for (const using of Object.values(KINDS)) {
+          const call = () =>
+            using(core, deployment.redlock({}, record, core.Redlock), () => deployment.sleep(200));
+          await deployment.run(Promise.all([call(), call(), call()]));
+        }
+        return [...names].sort();
+      };
+      const names = await collectNames(current);
+      expect(names.filter((name) => name.endsWith(":<process>"))).toHaveLength(3);
+      expect(names).toEqual(await collectNames(await loadEarlier()));
+    },
+  );
+
+  it.each(Object.entries(KINDS))(
+    "pollers of both versions get %s in the order in which they came",
+    async (_, using) => {
+      const versions = [await loadEarlier(), current];
+      const deployment = new Deployment(1);
+      const order: number[] = [];
+      const calls = Array.from({ length: PROCESSES }, async (_, index) => {
+        const core = versions[index % 2]!;
+        await deployment.sleep(20 * index);
+        await using(core, deployment.redlock({}, undefined, core.Redlock), () => {
+          order.push(index);
+          return deployment.sleep(500);
+        });
+      });
+      await deployment.run(Promise.all(calls));
+      expect(order).toEqual([...calls.keys()]);
+    },
+  );
+});

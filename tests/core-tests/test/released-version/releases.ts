@@ -9,6 +9,7 @@ const COMMITS = {
   "56a3c34": "56a3c342af10d547aa7aeaa110dda8db5e4c5897",
   "224e1bb": "224e1bb2895c3d67579915a625293cb615f46958",
   b09746d: "b09746d3cc990701ced7688a0ba6184679dc39dc",
+  "260c9c4e": "260c9c4ed822af3064974e202672ee8289afd343",
 };
 
 export type Release = keyof typeof COMMITS;
@@ -22,6 +23,7 @@ export const RELEASES = Object.keys(COMMITS) as readonly Release[];
  * - 56a3c34: locks, fencing tokens, the restart guard, elections, handles, and the command `demo`
  * - 224e1bb: semaphores, read-write locks, node lists, the drop-ins, and most commands
  * - b09746d: `once`, `reentrant`, the line of waiters, and the command `list`
+ * - 260c9c4e: `minReplicas`, and the present names of lines and their channels
  */
 export const releasesSince = (first: Release): readonly Release[] =>
   RELEASES.slice(RELEASES.indexOf(first));
