@@ -22,7 +22,7 @@ export const permit =
     new core.Semaphore(redlock, "api", permits).using(options, work);
 
 export const reader =
-  ({ core }: World, redlock: Redlock, options: UsingOptions = {}): Lock =>
+  ({ core }: World, redlock: Redlock, options: UsingOptions<false> = {}): Lock =>
   (work) =>
     new core.ReadWriteLock(redlock, "job").read.using(options, work);
 
