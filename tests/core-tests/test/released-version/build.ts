@@ -47,12 +47,16 @@ export function useBuilds(): Builds {
   };
 }
 
+/** The Redis clients are CommonJS, and require modules of Node. */
+const DEFINE_REQUIRE = `const require = (await import("node:module")).createRequire(import.meta.url);`;
+
+/** Includes the dependencies, because a program then starts in a third of the time. */
 function bundle(source: string, checkout: string, outfile: string): void {
   buildSync({
     entryPoints: [source],
     outfile,
     bundle: true,
-    packages: "external",
+    banner: { js: DEFINE_REQUIRE },
     format: "esm",
     platform: "node",
     target: "node20",
