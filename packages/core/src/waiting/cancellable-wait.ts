@@ -1,4 +1,4 @@
-import { RedlockClosedError } from "../base/errors.ts";
+import { isRedlockError } from "../base/errors.ts";
 import type { Broadcast, Decision } from "../quorum/broadcast.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
 import { setCallerStack } from "../runtime/caller-stack.ts";
@@ -43,7 +43,7 @@ export class CancellableWait {
     this.#activeWaits.delete(this.#link);
     // The error was created in `close`, whose stack does not say which call has ended.
     const reason = this.#stopped?.reason;
-    if (reason instanceof RedlockClosedError) setCallerStack(reason);
+    if (isRedlockError(reason, "CLOSED")) setCallerStack(reason);
   }
 
   /** How long this has taken so far, in milliseconds. */
