@@ -1,6 +1,6 @@
 import type { Engine } from "../acquire/engine.ts";
 import type { WaitPolicy } from "../acquire/wait-policy.ts";
-import { ResourceHeldError } from "../base/errors.ts";
+import { isRedlockError, type ResourceHeldError } from "../base/errors.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { createLease, type Lease } from "../lease/lease.ts";
 import { LeaseState } from "../lease/lease-state.ts";
@@ -30,7 +30,7 @@ export function tryPolicy({ nodeGroup }: Engine, options: UsingOptions | undefin
 
 /** Returns a ResourceHeldError instead of throwing it, because it is the answer of `tryAcquire` and `tryUsing`. */
 function returnIfHeld(error: unknown): ResourceHeldError {
-  if (error instanceof ResourceHeldError) return error;
+  if (isRedlockError(error, "RESOURCE_HELD")) return error;
   throw error;
 }
 

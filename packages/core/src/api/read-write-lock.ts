@@ -1,5 +1,5 @@
 import { acquire } from "../acquire/acquire.ts";
-import { ResourceHeldError } from "../base/errors.ts";
+import { isRedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { normalizeResources } from "../base/validate.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
@@ -69,7 +69,9 @@ function withHint(name: string, kind: LockKind): LockKind {
       return await kind(engine, settings, policy);
     } catch (error) {
       const isHeld =
-        error instanceof ResourceHeldError && error !== settings.signal?.reason && !policy?.isTry;
+        isRedlockError(error, "RESOURCE_HELD") &&
+        error !== settings.signal?.reason &&
+        !policy?.isTry;
       const isLocal =
         isHeld &&
         engine.leases.toArray().some(({ lock }) => lock.claim.primitive.resources.includes(name));

@@ -86,14 +86,18 @@ interface Denial {
   readonly line?: LineStatus;
 }
 
-const denials = new WeakMap<Vote, Denial>();
+/**
+ * A vote keeps its denial in a function that is not enumerable, so that no log or comparison sees it. Another copy of
+ * the package can read it there.
+ */
+type VoteWithDenial = Vote & { readonly "~denial"?: () => Denial };
 
-export const readDenial = (vote: Vote): Denial =>
-  denials.get(vote) ?? { id: (vote as DeniedVote).token };
+export const readDenial = (vote: VoteWithDenial): Denial =>
+  vote["~denial"]?.() ?? { id: (vote as DeniedVote).token };
 
 export function addToDenial(vote: Vote, more: Denial): Vote {
-  denials.set(vote, { ...denials.get(vote), ...more });
-  return vote;
+  const denial = { ...readDenial(vote), ...more };
+  return Object.defineProperty(vote, "~denial", { value: () => denial, configurable: true });
 }
 
 /**

@@ -1,6 +1,6 @@
-import { LeaseLostError, RedlockClosedError } from "../base/errors.ts";
+import { isRedlockError } from "../base/errors.ts";
 import { Events } from "../base/events.ts";
-import { Warnings } from "../nodes/warnings.ts";
+import type { Warnings } from "../nodes/warnings.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { formatValue } from "../runtime/format-value.ts";
@@ -30,6 +30,7 @@ export interface LeaderTerm {
 export interface ElectionEnvironment {
   readonly clock: Clock;
   readonly random: Random;
+  readonly warnings: Warnings;
   /** The waits that `close` ends. */
   readonly activeWaits?: ActiveWaits;
   /** How long a former leader lets others go first, and how often the nodes are asked who leads, in milliseconds. */
@@ -45,7 +46,6 @@ export abstract class BaseElection {
   readonly #environment: ElectionEnvironment;
   readonly #healthCheck: CandidateOptions["healthCheck"];
   readonly #stallMs: number;
-  readonly #warnings: Warnings;
   readonly #events = new Events<ElectionEvents>({
     change: true,
     elected: true,
@@ -71,7 +71,6 @@ export abstract class BaseElection {
     this.candidateId = options.candidateId ?? options.owner ?? environment.random.token();
     this.#healthCheck = options.healthCheck;
     this.#stallMs = options.stallMs ?? Infinity;
-    this.#warnings = new Warnings(environment.clock);
   }
 
   /**
@@ -100,7 +99,7 @@ export abstract class BaseElection {
     work: LeaderWork,
     { signal, once = false, ...unknown }: RunOptions = {},
   ): Promise<void> {
-    this.#warnings.printUnknown("run", unknown, "signal, once");
+    this.#environment.warnings.printUnknown("run", unknown, "signal, once");
     if (typeof work !== "function") {
       throw new TypeError(`work must be a function, got ${formatValue(work)}`);
     }
@@ -116,7 +115,7 @@ export abstract class BaseElection {
         await pause.sleep(this.#environment.periodMs);
       }
     } catch (error) {
-      const isOver = error === signal?.reason || error instanceof RedlockClosedError;
+      const isOver = error === signal?.reason || isRedlockError(error, "CLOSED");
       if (!signal?.aborted || !isOver) throw error;
     } finally {
       pause.end();
@@ -244,8 +243,8 @@ export abstract class BaseElection {
   #warnIfLost(leaderTerm: LeaderTerm): void {
     if (this.#events.isHeard("deposed") || this.#environment.isLossHeard?.()) return;
     const { reason } = leaderTerm.signal;
-    if (!(reason instanceof LeaseLostError)) return;
-    this.#warnings.print(
+    if (!isRedlockError(reason, "LEASE_LOST")) return;
+    this.#environment.warnings.print(
       "deposed",
       `${reason.message}. The work went on after its term: watch leadership.signal`,
       "deposed",
@@ -275,7 +274,7 @@ export abstract class BaseElection {
     try {
       return await this.leader();
     } catch (error) {
-      if (error instanceof RedlockClosedError) throw error;
+      if (isRedlockError(error, "CLOSED")) throw error;
       this.report(error);
       return undefined;
     }

@@ -3,9 +3,10 @@ import type { Engine } from "../acquire/engine.ts";
 import type { HolderDelay, WaitPolicy } from "../acquire/wait-policy.ts";
 import { checkRedlock } from "../api/calls.ts";
 import type { Redlock } from "../api/redlock.ts";
-import { QuorumUnreachableError, ResourceHeldError } from "../base/errors.ts";
+import { isRedlockError } from "../base/errors.ts";
 import { checkGuarded, type Settings } from "../base/settings.ts";
 import { normalizeResources } from "../base/validate.ts";
+import { Warnings } from "../nodes/warnings.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
 import { MAX_GROWTH } from "../waiting/backoff.ts";
@@ -80,7 +81,8 @@ export class Election extends BaseElection {
     checkGuarded("leaseMs", own.leaseMs, settings);
     const { activeWaits, nodeGroup } = engine;
     const isLossHeard = (): boolean => nodeGroup.events.isHeard("lost");
-    super({ clock, random, activeWaits, periodMs: own.retryPeriodMs, isLossHeard }, own);
+    const warnings = new Warnings(nodeGroup.warnings.isOn);
+    super({ clock, random, warnings, activeWaits, periodMs: own.retryPeriodMs, isLossHeard }, own);
     this.name = resource;
     this.#runningWork = engine.runningWork;
     this.#redlock = redlock;
@@ -121,8 +123,10 @@ export class Election extends BaseElection {
           );
           return new QuorumLeaderTerm(leaseState, this.#settings, () => this.isHealthy());
         } catch (error) {
-          if (error instanceof ResourceHeldError) continue;
-          if (!(error instanceof QuorumUnreachableError)) throw error;
+          // The reason of an abort can be an error of another call.
+          if (error === signal?.reason) throw error;
+          if (isRedlockError(error, "RESOURCE_HELD")) continue;
+          if (!isRedlockError(error, "QUORUM_UNREACHABLE")) throw error;
           this.report(error);
           // `onNodeListMismatch: "refuse"` refuses at once.
           if (error.cause) await pause.sleep(this.#settings.retryPeriodMs);

@@ -6,7 +6,7 @@ import { detectPlatform } from "../runtime/platform.ts";
 import { Background } from "./background.ts";
 import { NodeHealth, type Surroundings } from "./node-health.ts";
 import { ServerIdentities } from "./server-identities.ts";
-import { Warnings } from "./warnings.ts";
+import { createWarnings } from "./warnings.ts";
 
 /** The nodes of one Redlock, and what is known about them. */
 export interface NodeGroup extends Surroundings {
@@ -29,7 +29,7 @@ export function createNodeGroup(
     clock,
     platform: detectPlatform(),
     events,
-    warnings: new Warnings(clock),
+    warnings: createWarnings(clock),
     background: new Background(clock),
   };
   return {

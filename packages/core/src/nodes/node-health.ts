@@ -27,6 +27,10 @@ export const SUSPECTED: Error = new Error("suspected: its last commands have tim
 /** The cause of the `failed` vote of a node whose command a Worker has cancelled. It says nothing about the node. */
 export const CANCELLED: Error = new Error("cancelled: its answer was no longer needed");
 
+/** Whether a cause is one of these two. It may come from another copy of the package, which has its own constants. */
+const isSkipped = ({ message }: Error): boolean =>
+  message === SUSPECTED.message || message === CANCELLED.message;
+
 /** Where the parts of one Redlock get the time and report to. */
 export interface Surroundings {
   readonly clock: Clock;
@@ -95,8 +99,7 @@ export class NodeHealth {
     const untilMs = this.#failingUntilMs;
     if (vote.outcome === "failed") {
       const { cause } = vote;
-      if (cause !== SUSPECTED && cause !== CANCELLED && !isCrossSlot(cause))
-        this.#recordFailure(vote, sets);
+      if (!isSkipped(cause) && !isCrossSlot(cause)) this.#recordFailure(vote, sets);
     } else if (
       untilMs !== undefined &&
       ((sets && vote.outcome === "granted") || untilMs <= this.#nowMs())

@@ -4,11 +4,10 @@ import { type Clock, systemClock } from "../runtime/clock.ts";
 /** Prints what a program would otherwise never learn, once for each subject. */
 export class Warnings {
   readonly #printed = new Set<string>();
-  /** In simulated time nobody reads the console. */
   readonly isOn: boolean;
 
-  constructor(clock: Clock) {
-    this.isOn = clock === systemClock;
+  constructor(isOn: boolean) {
+    this.isOn = isOn;
   }
 
   /** @param event - What the program can listen for instead. */
@@ -35,3 +34,6 @@ export class Warnings {
     );
   }
 }
+
+/** In simulated time nobody reads the console. */
+export const createWarnings = (clock: Clock): Warnings => new Warnings(clock === systemClock);

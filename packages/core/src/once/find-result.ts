@@ -1,5 +1,10 @@
 import { UNRELEASED_KEY } from "../acquire/refusal.ts";
-import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
+import {
+  isRedlockError,
+  QuorumUnreachableError,
+  type RedlockError,
+  ResourceHeldError,
+} from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
@@ -56,8 +61,9 @@ async function waitForResultOrLease(
       if (!isRefusal(call, error)) throw error;
       // Its time has ended in the local queue, but the nodes may have a result by now.
       if (lastAttempts === 0 && !call.shared.hasAsked) continue;
-      const isOwnKey = error.cause === UNRELEASED_KEY;
-      if ((isOwnKey || error instanceof ResourceHeldError) && expectsResult(call)) return undefined;
+      // The attempt may have been that of a call in another copy of the package, which has its own constant.
+      const isOwnKey = (error.cause as Error | undefined)?.message === UNRELEASED_KEY.message;
+      if ((isOwnKey || error.code === "RESOURCE_HELD") && expectsResult(call)) return undefined;
       // The attempt has probably crossed the release of another call of this process.
       if (!isOwnKey || lastAttempts >= 2) throw error;
     }
@@ -100,13 +106,13 @@ function acquire(
 
 /** Whether the call did not get the lock in its time. The reason of an abort can be such an error, too. */
 const isRefusal = ({ settings }: OnceCall, error: unknown): error is RedlockError =>
-  (error instanceof ResourceHeldError || error instanceof QuorumUnreachableError) &&
+  (isRedlockError(error, "RESOURCE_HELD") || isRedlockError(error, "QUORUM_UNREACHABLE")) &&
   error !== settings.signal?.reason;
 
 /** Gives a call an error of its own for what the nodes have answered to another one. */
 function copyRefusal({ engine, lock }: OnceCall, refusal: RedlockError): RedlockError {
   const { votes, cause } = refusal;
-  if (refusal instanceof ResourceHeldError)
+  if (isRedlockError(refusal, "RESOURCE_HELD"))
     return new ResourceHeldError(lock.resources, votes, refusal);
   const options = cause === undefined ? undefined : { cause };
   return new QuorumUnreachableError(lock.resources, votes, engine.nodeGroup.nodes.length, options);

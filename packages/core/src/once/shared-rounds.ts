@@ -25,8 +25,13 @@ interface Group {
   lastAttempt?: LastAttempt | undefined;
 }
 
-/** In a Worker each call has an engine of its own, so it shares nothing. */
-const groupsByEngine = /* @__PURE__ */ new WeakMap<Engine, Map<string, Group>>();
+/**
+ * The engine keeps the groups by name, for all copies of the package. In a Worker each call has an engine of its own, so
+ * it shares nothing.
+ */
+interface GroupHost extends Engine {
+  onceGroups?: Map<string, Group>;
+}
 
 /**
  * What one call learns from the other calls of its group. They wait in the local queue, and only the first one asks the
@@ -44,9 +49,9 @@ export class SharedRounds {
   #accepted: Finding | undefined;
 
   /** Joins the group with this name, until `leave` is called. */
-  constructor(engine: Engine, name: string) {
-    this.#groups = groupsByEngine.get(engine) ?? new Map();
-    groupsByEngine.set(engine, this.#groups);
+  constructor(engine: GroupHost, name: string) {
+    engine.onceGroups ??= new Map();
+    this.#groups = engine.onceGroups;
     this.#name = name;
     this.#group = this.#groups.get(name) ?? { running: 0, begun: 0 };
     this.#groups.set(name, this.#group);

@@ -1,9 +1,9 @@
-import { QuorumUnreachableError } from "../../base/errors.ts";
+import { isRedlockError } from "../../base/errors.ts";
 import { checkNodes, type RedisNode } from "../../base/redis-node.ts";
 import { normalizeResources } from "../../base/validate.ts";
 import { keyValue } from "../../base/vote.ts";
 import { COUNTER_ELECTION_READ_LEADER } from "../../lua/scripts.generated.ts";
-import { Warnings } from "../../nodes/warnings.ts";
+import { createWarnings, type Warnings } from "../../nodes/warnings.ts";
 import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
 import { BaseElection } from "../base-election.ts";
 import type { Leader } from "../election-types.ts";
@@ -58,10 +58,11 @@ export class CounterElection extends BaseElection {
     normalizeResources([name]);
     const settings = resolveCounter(options);
     const { clock, random, retryPeriodMs } = settings;
-    super({ clock, random, periodMs: retryPeriodMs }, settings);
+    const warnings = createWarnings(clock);
+    super({ clock, random, warnings, periodMs: retryPeriodMs }, settings);
     this.name = name;
     this.#node = node;
-    this.#warnings = new Warnings(clock);
+    this.#warnings = warnings;
     this.#settings = settings;
     this.#counterNode = new CounterNode(node, name, settings);
   }
@@ -86,7 +87,7 @@ export class CounterElection extends BaseElection {
    */
   protected override report(error: unknown): boolean {
     const isHeard = super.report(error);
-    const [vote] = error instanceof QuorumUnreachableError ? error.votes : [];
+    const [vote] = isRedlockError(error, "QUORUM_UNREACHABLE") ? error.votes : [];
     if (vote?.outcome === "failed" && !isHeard) this.#warnings.printFailure(vote, "error");
     return isHeard;
   }
