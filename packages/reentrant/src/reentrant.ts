@@ -27,13 +27,21 @@ export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
 type Resources = string | readonly string[];
 type Arguments = [Work<unknown>, UsingOptions?] | [UsingOptions, Work<unknown>];
 
-/** The core has this method for its own packages, and does not publish its type. */
+/** The core has these methods for its own packages, and does not publish their types. */
 interface Internals {
+  /** Returns the same object through every Proxy. Older versions of the core do not have it. */
+  "~state"?(): Host;
   "~resolve"(options: UsingOptions): WaitOptions & UsingOptions;
+}
+
+/** Keeps the nested calls of a Redlock, for all copies of this package. */
+interface Host {
+  "~reentrant"?: Reentrant;
 }
 
 /** A call, with its resources divided into those that its caller holds and the others. */
 interface Call {
+  readonly redlock: Redlock & Internals;
   readonly held: ReadonlyMap<string, Hold>;
   readonly others: readonly string[];
   readonly options: UsingOptions;
@@ -42,8 +50,6 @@ interface Call {
 }
 
 const NO_HOLDS: Context = new Map();
-
-const instances = new WeakMap<Redlock, Reentrant>();
 
 /**
  * Returns `using` and `tryUsing` for nested calls. A call for a resource that its caller holds uses that lease, without
@@ -62,26 +68,25 @@ const instances = new WeakMap<Redlock, Reentrant>();
 export function reentrant<Fencing extends boolean>(
   redlock: Redlock<Fencing>,
 ): ReentrantRedlock<Fencing> {
-  if (!("~open" in Object(redlock)))
+  if (typeof Object(redlock)["~open"] !== "function")
     throw new TypeError(`reentrant takes a Redlock, got ${typeof redlock}`);
-  const instance = instances.get(redlock) ?? new Reentrant(redlock);
-  instances.set(redlock, instance);
+  const core = redlock as Redlock & Internals;
+  const host = core["~state"]?.() ?? (core as Host);
+  const instance = host["~reentrant"] ?? new Reentrant();
+  host["~reentrant"] = instance;
   return {
     using: async (resource: Resources, ...args: Arguments) =>
-      ((await instance.call(resource, args, false)) as { value: unknown }).value,
-    tryUsing: (resource: Resources, ...args: Arguments) => instance.call(resource, args, true),
+      ((await instance.call(core, resource, args, false)) as { value: unknown }).value,
+    tryUsing: (resource: Resources, ...args: Arguments) =>
+      instance.call(core, resource, args, true),
   } as ReentrantRedlock<Fencing>;
 }
 
 class Reentrant {
-  readonly #redlock: Redlock & Internals;
   readonly #contexts = new AsyncLocalStorage<Context>();
 
-  constructor(redlock: Redlock) {
-    this.#redlock = redlock as Redlock & Internals;
-  }
-
   async call(
+    redlock: Redlock & Internals,
     resource: Resources,
     [first, second]: Arguments,
     isTry: boolean,
@@ -99,14 +104,14 @@ class Reentrant {
       if (hold) held.set(name, hold);
       else others.push(name);
     }
-    const call: Call = { held, others, options, work, isTry };
+    const call: Call = { redlock, held, others, options, work, isTry };
     return held.size === 0 ? this.#acquire(call, options) : this.#nest(call);
   }
 
   /** Runs the call when its siblings have finished with the resources that the caller holds. */
   async #nest(call: Call): Promise<TryUsingResult<unknown>> {
-    const { held, others, options, isTry } = call;
-    const { clock, waitMs, signal, onLost } = this.#redlock["~resolve"](options);
+    const { redlock, held, others, options, isTry } = call;
+    const { clock, waitMs, signal, onLost } = redlock["~resolve"](options);
     const leases = getLeases(held);
     const [firstLease] = leases as [Lease];
     signal?.throwIfAborted();
@@ -139,7 +144,7 @@ class Reentrant {
 
   /** Runs the call under a new lease for the resources that the caller does not hold. */
   async #acquire(call: Call, options: UsingOptions): Promise<TryUsingResult<unknown>> {
-    const { held, others, isTry } = call;
+    const { redlock, held, others, isTry } = call;
     const run: Work<unknown> = async (lease) => {
       try {
         return await this.#run(call, lease);
@@ -147,8 +152,8 @@ class Reentrant {
         passOnWatching(lease, getLeases(held));
       }
     };
-    if (isTry) return this.#redlock.tryUsing(others, options, run);
-    return { ran: true, value: await this.#redlock.using(others, options, run) };
+    if (isTry) return redlock.tryUsing(others, options, run);
+    return { ran: true, value: await redlock.using(others, options, run) };
   }
 
   /** Runs the work in a scope of its own, and waits for the nested calls that it has begun. */

@@ -30,6 +30,15 @@ import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import { checkHandle, restore } from "./restore.ts";
 
+/** What a Redlock keeps to itself. */
+interface State {
+  readonly settings: Settings;
+  readonly usingSettings: Settings;
+  readonly engine: Engine;
+  readonly events: RedlockEventEmitter;
+  closing: Promise<void> | undefined;
+}
+
 /**
  * Distributed locks on one or several independent Redis servers. At most one client holds a lock at any time, as long
  * as the servers keep their data and clocks run at nearly the same speed.
@@ -48,11 +57,13 @@ import { checkHandle, restore } from "./restore.ts";
  * ```
  */
 export class Redlock<Fencing extends boolean = boolean> {
-  readonly #settings: Settings;
-  readonly #usingSettings: Settings;
-  readonly #engine: Engine;
-  readonly #events = new RedlockEventEmitter();
-  #closing: Promise<void> | undefined;
+  /**
+   * Takes the place of `#` members, which fail if `this` is a Proxy. It is a function, so that logs do not show the
+   * clients.
+   *
+   * @internal
+   */
+  declare readonly "~state": () => State;
 
   /**
    * @param nodes - One node for each independent Redis master, best an odd number. All clients must use the same
@@ -63,12 +74,13 @@ export class Redlock<Fencing extends boolean = boolean> {
    */
   constructor(nodes: readonly RedisNode[], options: RedlockOptions<Fencing> = {}) {
     checkNodes(nodes);
-    this.#settings = resolveOptions(options);
-    this.#usingSettings = Object.freeze({
-      ...this.#settings,
-      autoExtend: options.autoExtend ?? true,
-    });
-    this.#engine = createEngine(createNodeGroup([...nodes], this.#settings.clock, this.#events));
+    const settings = resolveOptions(options);
+    const usingSettings = Object.freeze({ ...settings, autoExtend: options.autoExtend ?? true });
+    const events = new RedlockEventEmitter();
+    const engine = createEngine(createNodeGroup([...nodes], settings.clock, events));
+    const state: State = { settings, usingSettings, engine, events, closing: undefined };
+    // A Proxy may bind the function only if the property is configurable.
+    Object.defineProperty(this, "~state", { value: () => state, configurable: true });
   }
 
   /**
@@ -86,7 +98,7 @@ export class Redlock<Fencing extends boolean = boolean> {
     options?: CallOptions<Fenced>,
   ): Promise<Lease<NoInfer<Fenced>>> {
     const settings = this["~resolve"](options);
-    return createLease(await this.#acquire(resource, settings));
+    return createLease(await acquireMutex(this["~state"](), resource, settings));
   }
 
   /**
@@ -105,8 +117,10 @@ export class Redlock<Fencing extends boolean = boolean> {
     resource: string | readonly string[],
     options?: CallOptions<Fenced>,
   ): Promise<Lease<NoInfer<Fenced>> | null> {
+    const state = this["~state"]();
     const settings = this["~resolve"](options);
-    return await leaseOrNull(this.#acquire(resource, settings, tryPolicy(this.#engine, options)));
+    const policy = tryPolicy(state.engine, options);
+    return await leaseOrNull(acquireMutex(state, resource, settings, policy));
   }
 
   /**
@@ -135,8 +149,9 @@ export class Redlock<Fencing extends boolean = boolean> {
   ): Promise<Value> {
     const [options, work] = rest.length === 1 ? [undefined, rest[0]] : rest;
     checkWork(work, "using(resource, options, work)");
-    const settings = this["~resolve"](options, this.#usingSettings);
-    return await runLocked(this.#engine, this.#acquire(resource, settings), work);
+    const state = this["~state"]();
+    const settings = this["~resolve"](options, state.usingSettings);
+    return await runLocked(state.engine, acquireMutex(state, resource, settings), work);
   }
 
   /**
@@ -164,18 +179,17 @@ export class Redlock<Fencing extends boolean = boolean> {
   ): Promise<TryUsingResult<Value>> {
     const [options, work] = sortArguments(rest);
     checkWork(work, "tryUsing(resource, options, work)");
-    const settings = this["~resolve"](options, this.#usingSettings);
-    return await runIfFree(
-      this.#engine,
-      this.#acquire(resource, settings, tryPolicy(this.#engine, options)),
-      work,
-    );
+    const state = this["~state"]();
+    const settings = this["~resolve"](options, state.usingSettings);
+    const policy = tryPolicy(state.engine, options);
+    return await runIfFree(state.engine, acquireMutex(state, resource, settings, policy), work);
   }
 
   /** Asks every node who holds the lock, and for how long. Changes nothing, and does not reject if nodes fail. */
   async inspect(resource: string): Promise<Inspection> {
     const [name] = normalizeResources([resource]) as [string];
-    return inspect(this.#open(), this.#settings, name);
+    const { engine, settings } = this["~open"]();
+    return inspect(engine, settings, name);
   }
 
   /**
@@ -186,7 +200,8 @@ export class Redlock<Fencing extends boolean = boolean> {
    */
   async forceRelease(resource: string): Promise<ReleaseOutcome> {
     const [name] = normalizeResources([resource]) as [string];
-    return forceRelease(this.#open(), this.#settings, name);
+    const { engine, settings } = this["~open"]();
+    return forceRelease(engine, settings, name);
   }
 
   /**
@@ -202,8 +217,9 @@ export class Redlock<Fencing extends boolean = boolean> {
     options: CallOptions<Fenced> = {},
   ): Promise<Lease<NoInfer<Fenced>>> {
     checkHandle(handle);
-    const settings = this["~resolve"](options, { ...this.#settings, ttlMs: handle.ttlMs });
-    return createLease(await restore(this.#open(), settings, handle));
+    const state = this["~state"]();
+    const settings = this["~resolve"](options, { ...state.settings, ttlMs: handle.ttlMs });
+    return createLease(await restore(openEngine(state), settings, handle));
   }
 
   /**
@@ -226,7 +242,8 @@ export class Redlock<Fencing extends boolean = boolean> {
    * ```
    */
   async trustNodes(): Promise<readonly Vote[]> {
-    return trustNodes(this.#open().nodeGroup, this.#settings);
+    const { engine, settings } = this["~open"]();
+    return trustNodes(engine.nodeGroup, settings);
   }
 
   /**
@@ -238,7 +255,7 @@ export class Redlock<Fencing extends boolean = boolean> {
     event: Name,
     listener: (event: RedlockEvents[Name]) => unknown,
   ): () => void {
-    return this.#events.on(event, listener);
+    return this["~state"]().events.on(event, listener);
   }
 
   /**
@@ -278,17 +295,18 @@ export class Redlock<Fencing extends boolean = boolean> {
     waitForLeases = drain,
     ...unknown
   }: CloseOptions = {}): Promise<void> {
-    this.#engine.nodeGroup.warnings.printUnknown("close", unknown, "graceMs, waitForLeases, drain");
+    const state = this["~state"]();
+    state.engine.nodeGroup.warnings.printUnknown("close", unknown, "graceMs, waitForLeases, drain");
     checkOption("drain", drain, BOOLEAN);
     checkOption("graceMs", graceMs, WAITING_MS);
     checkOption("waitForLeases", waitForLeases, BOOLEAN);
-    if (!this.#closing) {
+    if (!state.closing) {
       const [promise, resolve] = createDeferred<void>();
       // Set first, because a listener of a `lease.signal` may call this Redlock.
-      this.#closing = promise;
-      resolve(closeEngine(this.#engine, this.#settings, { graceMs, waitForLeases, drain }));
+      state.closing = promise;
+      resolve(closeEngine(state.engine, state.settings, { graceMs, waitForLeases, drain }));
     }
-    return this.#closing;
+    return state.closing;
   }
 
   /**
@@ -303,27 +321,9 @@ export class Redlock<Fencing extends boolean = boolean> {
     readonly engine: Engine;
     readonly settings: Settings;
   } {
-    const defaults = isUsing ? this.#usingSettings : this.#settings;
-    return { engine: this.#open(), settings: this["~resolve"](options, defaults) };
-  }
-
-  #acquire(
-    resource: string | readonly string[],
-    settings: Settings,
-    policy?: WaitPolicy,
-  ): Promise<LeaseState> {
-    return acquire(
-      this.#open(),
-      new MutexPrimitive(normalizeResources(resource), settings),
-      settings,
-      policy,
-    );
-  }
-
-  #open(): Engine {
-    if (this.#closing) throw new RedlockClosedError();
-    const engine = this.#engine;
-    return engine.nodeGroup.platform.isolatesCalls ? isolateCalls(engine) : engine;
+    const state = this["~state"]();
+    const defaults = isUsing ? state.usingSettings : state.settings;
+    return { engine: openEngine(state), settings: this["~resolve"](options, defaults) };
   }
 
   /**
@@ -331,9 +331,32 @@ export class Redlock<Fencing extends boolean = boolean> {
    *
    * @internal
    */
-  "~resolve"(options: UsingOptions | undefined, defaults: Settings = this.#settings): Settings {
+  "~resolve"(
+    options: UsingOptions | undefined,
+    defaults: Settings = this["~state"]().settings,
+  ): Settings {
     return options === undefined ? defaults : resolveOptions(options, defaults);
   }
+}
+
+function acquireMutex(
+  state: State,
+  resource: string | readonly string[],
+  settings: Settings,
+  policy?: WaitPolicy,
+): Promise<LeaseState> {
+  return acquire(
+    openEngine(state),
+    new MutexPrimitive(normalizeResources(resource), settings),
+    settings,
+    policy,
+  );
+}
+
+/** The engine for a new call. */
+function openEngine({ engine, closing }: State): Engine {
+  if (closing) throw new RedlockClosedError();
+  return engine.nodeGroup.platform.isolatesCalls ? isolateCalls(engine) : engine;
 }
 
 /** Closes at the end of an `await using` scope. */

@@ -121,8 +121,8 @@ export const ACQUIRING: readonly Mutation[] = [
     name: "null only if the resource is held",
     violates: ["agreement"],
     where: "returnIfHeld",
-    anchor: "if (error instanceof ResourceHeldError) return error;",
-    replacement: "if (error instanceof Error) return new ResourceHeldError([]);",
+    anchor: 'if (isRedlockError(error, "RESOURCE_HELD")) return error;',
+    replacement: "if (error instanceof Error) return error;",
   },
   {
     // Errors of a minority never make an acquisition fail. They are reported as events.
