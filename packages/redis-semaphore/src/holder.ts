@@ -165,7 +165,8 @@ export class Holder {
       else this.#lose();
     }, this.#settings.refreshInterval);
     this.#lateRefresh = timer;
-    timer.unref();
+    // In Jest's jsdom a timer is a number.
+    timer.unref?.();
   }
 
   /** Only the wall clock has ended the lease. The servers know whether the machine has slept or the clock was set. */

@@ -1,5 +1,6 @@
 import type { Clock, Lease } from "@redlatch/core";
 import type { Scope } from "./scope.ts";
+import { anySignal } from "./signals.ts";
 
 /** How a nested call waits for its siblings. */
 export interface WaitOptions {
@@ -40,7 +41,7 @@ export class Hold {
   static borrow(holds: readonly Hold[], { clock, waitMs, signal }: WaitOptions): Promise<boolean> {
     // Calls often share a signal, and Node.js warns of a leak from its eleventh listener on.
     const ownSignal =
-      signal && holds.some((hold) => hold.#isLent) ? AbortSignal.any([signal]) : undefined;
+      signal && holds.some((hold) => hold.#isLent) ? anySignal([signal]) : undefined;
     return new Promise((resolve) => {
       const end = (hasAll: boolean): void => {
         cancelTimer();

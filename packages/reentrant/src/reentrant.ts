@@ -17,6 +17,7 @@ import {
   peekSignal,
 } from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
+import { anySignal, throwIfAborted } from "./signals.ts";
 
 /** `using` and `tryUsing` of a Redlock, for calls that may be nested. */
 export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
@@ -114,7 +115,7 @@ class Reentrant {
     const { clock, waitMs, signal, onLost } = redlock["~resolve"](options);
     const leases = getLeases(held);
     const [firstLease] = leases as [Lease];
-    signal?.throwIfAborted();
+    throwIfAborted(signal);
     // Only a call that asks for a fencing token itself needs one.
     if (options.fencing && leases.some(({ fencingToken }) => fencingToken === undefined))
       throw new TypeError(
@@ -122,7 +123,7 @@ class Reentrant {
       );
     const wait = { clock, waitMs: isTry ? 0 : waitMs, signal };
     if (!(await Hold.borrow([...held.values()], wait))) {
-      signal?.throwIfAborted();
+      throwIfAborted(signal);
       const remainingMs = peekRemainingMs(firstLease);
       if (isTry) return { ran: false, remainingMs };
       throw new ResourceHeldError([...held.keys()], [], { remainingMs });
@@ -179,5 +180,5 @@ function getLeases(holds: ReadonlyMap<string, Hold>): Lease[] {
 
 /** A signal that aborts with the call's own, and when one of the caller's leases ends. */
 function combineSignals(signal: AbortSignal | undefined, leases: readonly Lease[]): AbortSignal {
-  return AbortSignal.any([signal ?? [], leases.map(peekSignal)].flat());
+  return anySignal([signal ?? [], leases.map(peekSignal)].flat());
 }

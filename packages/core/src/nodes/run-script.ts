@@ -1,6 +1,7 @@
 import type { Command, RedisNode, SendOptions } from "../base/redis-node.ts";
 import { type FailedVote, parseVote, type Vote } from "../base/vote.ts";
 import { formatValue } from "../runtime/format-value.ts";
+import { decodeUtf8 } from "../runtime/utf8.ts";
 import type { CommandOptions } from "./command-options.ts";
 import type { Script, ScriptCall } from "./script.ts";
 
@@ -147,14 +148,18 @@ export function replyText(reply: unknown): string {
     case "bigint":
       return String(reply);
     default:
-      if (reply instanceof Uint8Array) return new TextDecoder().decode(reply);
+      if (isBytes(reply)) return decodeUtf8(reply);
       throw new Error(`unexpected reply of type ${reply === null ? "null" : typeof reply}`);
   }
 }
 
+/* In Jest, the buffers and errors of Node.js come from another realm, so `instanceof` does not recognise them. */
+
+const isBytes = (value: unknown): value is Uint8Array =>
+  Object.prototype.toString.call(value) === "[object Uint8Array]";
+
 function toError(error: unknown): Error {
   const what = formatValue(error);
-  // In Jest, errors of Node.js come from another realm, so `instanceof` does not recognise them.
   const isError = error instanceof Error || what === "[object Error]";
   const cause = isError ? (error as Error) : new Error(`rejected with ${what}`);
   const advice = /CROSSSLOT/.test(cause.message)

@@ -1,3 +1,5 @@
+import { encodeUtf8 } from "../runtime/utf8.ts";
+
 /** How large a value and its fingerprint may be together as JSON. Each call reads them from every node. */
 const MAX_BYTES = 262_144;
 
@@ -12,7 +14,7 @@ const JSON_TYPES = "plain objects, arrays, strings, finite numbers, booleans, nu
 /** @throws Error that says what is wrong, and shows nothing of the value. */
 export function encodePayload(payload: Payload): string {
   const text = stringify(payload, `it is not JSON: return ${JSON_TYPES}`);
-  const { length } = new TextEncoder().encode(text);
+  const { length } = encodeUtf8(text);
   if (length <= MAX_BYTES) return text;
   throw new RangeError(
     `it has ${length} bytes, and may have ${MAX_BYTES}: store it elsewhere, and return its address`,

@@ -1,4 +1,5 @@
 import type { Command, RedisNode } from "@redlatch/core";
+import { fromByteString } from "../redis/bytes.ts";
 
 /** The longest time that a working node may take, in milliseconds. A promise that is still pending then is a fault. */
 const PATIENCE_MS = 10_000;
@@ -72,7 +73,11 @@ export const pause = (ms: number): Promise<void> =>
 export function expectText(reply: unknown, what: string): string {
   if (typeof reply === "string") return reply;
   if (typeof reply === "bigint" || Number.isSafeInteger(reply)) return String(reply);
-  if (reply instanceof Uint8Array) return new TextDecoder().decode(reply);
+  // In Jest, `instanceof` does not recognise the buffers of Node.js.
+  if (Object.prototype.toString.call(reply) === "[object Uint8Array]")
+    return fromByteString(
+      Array.from(reply as Uint8Array, (byte) => String.fromCharCode(byte)).join(""),
+    );
   throw new Error(`${what} gave ${shown(reply)}: neither text nor bytes nor a whole number`);
 }
 

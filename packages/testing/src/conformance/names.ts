@@ -1,5 +1,6 @@
 /** Returns a unique name. */
-export const uniqueName = (): string => `conformance:${crypto.randomUUID()}`;
+export const uniqueName = (): string =>
+  `conformance:${crypto.getRandomValues(new Uint32Array(4)).join("-")}`;
 
 /** Returns unique names that a Redis Cluster keeps in the same slot. */
 export const namesTogether = (count: number): string[] => {

@@ -1,3 +1,4 @@
+import { toByteString } from "../../redis/bytes.ts";
 import type { ConformanceCase } from "../case.ts";
 import { createRedlock } from "../create-redlock.ts";
 import { evaluated, sendAndRead } from "../exchange.ts";
@@ -20,7 +21,7 @@ export const textCases: readonly ConformanceCase[] = [
     async run(node) {
       const key = uniqueName();
       for (const text of HARD_TEXTS) {
-        const bytes = String(new TextEncoder().encode(text).length);
+        const bytes = String(toByteString(text).length);
         const what = `${node.name}: the value ${JSON.stringify(text)}`;
         expectSame(`${what}, bytes`, await evaluated(node, STORE, key, text), bytes);
         expectSame(`${what}, compared`, await evaluated(node, COMPARE, key, text), "1");
