@@ -1,5 +1,6 @@
 import { SHARED } from "../lua/scripts.generated.ts";
 import { quote } from "../runtime/format-value.ts";
+import { hideFromLogs } from "../runtime/hide-from-logs.ts";
 
 /** The node did what it was asked: it set, extended, released or confirmed the keys. */
 export interface GrantedVote {
@@ -29,7 +30,10 @@ export interface DeniedVote {
   readonly outcome: "denied";
   /** Whether the key was free: it is no longer ours, or it is kept for an earlier waiter. */
   readonly free?: boolean;
-  /** The holder's token. Absent if the key never expires or contains anything else, which may be the user's data. */
+  /**
+   * The holder's token, which `console.log` does not show. Absent if the key never expires or contains anything else,
+   * which may be the user's data.
+   */
   readonly token?: string;
   /** The holder's `owner` label, if it has one. */
   readonly owner?: string;
@@ -130,8 +134,7 @@ export function parseVote(node: string, reply: string, value: string): Vote {
   // The key may contain the user's data, which votes must not show. While there are readers, it contains `SHARED`.
   const looksLikeOurs = token.length === value.split(":")[0]?.length && !/[^\w-]/.test(token);
   const isToken = token === SHARED || looksLikeOurs;
-  return addToDenial(
-    { node, outcome: "denied", ...(remaining && isToken && holder), ...remaining },
-    { id: token, owner },
-  );
+  const vote: Vote = { node, outcome: "denied", ...(remaining && isToken && holder), ...remaining };
+  hideFromLogs(vote, "token");
+  return addToDenial(vote, { id: token, owner });
 }

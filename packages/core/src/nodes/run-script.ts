@@ -1,6 +1,7 @@
 import type { Command, RedisNode, SendOptions } from "../base/redis-node.ts";
 import { type FailedVote, parseVote, type Vote } from "../base/vote.ts";
 import { formatValue } from "../runtime/format-value.ts";
+import { hideFromLogs } from "../runtime/hide-from-logs.ts";
 import { decodeUtf8 } from "../runtime/utf8.ts";
 import type { CommandOptions } from "./command-options.ts";
 import type { Script, ScriptCall } from "./script.ts";
@@ -162,6 +163,7 @@ function toError(error: unknown): Error {
   const what = formatValue(error);
   const isError = error instanceof Error || what === "[object Error]";
   const cause = isError ? (error as Error) : new Error(`rejected with ${what}`);
+  hideArguments(cause);
   const advice = /CROSSSLOT/.test(cause.message)
     ? 'on a Redis Cluster all resources of one lease need the same hash tag, e.g. "{cart:7}:items" and "{cart:7}:total"'
     : /^WRONGTYPE/.test(cause.message)
@@ -169,6 +171,15 @@ function toError(error: unknown): Error {
       : /^MOVED /.test(cause.message) &&
         "a Redis Cluster is one node: use ioredisNode(new Cluster([…])) or nodeRedisNode(createCluster({ … }))";
   return advice ? new Error(`${cause.message}: ${advice}`, { cause }) : cause;
+}
+
+/** ioredis and node-redis 3 attach a command's arguments to its error, and the token is one of them. */
+function hideArguments(error: Error): void {
+  // An adapter may have wrapped the driver's error.
+  for (const owner of [error, Object(error.cause)]) {
+    hideFromLogs(owner, "command");
+    hideFromLogs(owner, "args");
+  }
 }
 
 /** The error of a node that gave no answer within a timeout. */
