@@ -1,5 +1,5 @@
 import type { Engine } from "../acquire/engine.ts";
-import { LeaseLostError, QuorumUnreachableError } from "../base/errors.ts";
+import { LeaseLostError, QuorumUnreachableError, withUsualCauses } from "../base/errors.ts";
 import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { isComplete, majorityAnswer, quorumSize } from "../base/tally.ts";
 import { checkOption, normalizeResources } from "../base/validate.ts";
@@ -67,11 +67,11 @@ export async function restore(
     const deadline = deadlineAfter(start, leftMs, driftFactor);
     const validityMs = remainingMs(deadline, readClocks(nodeGroup.clock));
     if (majority === "no" || validityMs <= 0) {
-      throw new LeaseLostError(
-        resources,
-        "lost: it is no longer held on a majority of the nodes",
-        votes,
-      );
+      const why = "lost: it is no longer held on a majority of the nodes";
+      // Only the message depends on the other machine's clock.
+      const isEarly =
+        majority === "no" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
+      throw new LeaseLostError(resources, isEarly ? withUsualCauses(why) : why, votes);
     }
     const heldSince = localHeldSince(handle, start, leftMs);
     const lock = { token, owner, claim, deadline, heldSince };

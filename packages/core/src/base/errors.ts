@@ -115,6 +115,10 @@ export class LeaseLostError extends RedlockError {
   }
 }
 
+/** Adds the usual causes to the reason of a loss. Use it if the keys have vanished before the lease's deadline. */
+export const withUsualCauses = (why: string): string =>
+  `${why} (usually Redis has evicted the keys to free memory, restarted or failed over, or somebody has deleted them: check the servers with "redlatch doctor")`;
+
 /** `maxHoldMs` was reached, so the lease is no longer extended. It lasts until its deadline. */
 export class HoldLimitError extends RedlockError {
   override readonly name = "HoldLimitError";

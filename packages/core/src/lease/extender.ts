@@ -3,6 +3,7 @@ import {
   QuorumUnreachableError,
   RedlockClosedError,
   type RedlockError,
+  withUsualCauses,
 } from "../base/errors.ts";
 import { checkGuarded, RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
@@ -241,8 +242,7 @@ export class Extender {
       majority === "unknown"
         ? new QuorumUnreachableError(lease.resources, votes, nodes)
         : undefined;
-    if (majority === "no")
-      lease.lose("on too many nodes its keys are gone or belong to another client", votes);
+    if (majority === "no") lease.lose(this.#describeDenial(), votes);
     if (majority === "yes")
       lease.renew(deadlineAfter(from, ttlMs, lease.settings.driftFactor), votesByNode);
     // If there is a later round, that one decides whether the lease has expired.
@@ -251,6 +251,12 @@ export class Extender {
     if (majority !== "yes") return { outcome: "unknown", votes };
     broadcast.complete().then(() => repairFreeNodes(lease, broadcast.votes));
     return { outcome: "renewed", votes };
+  }
+
+  /** Why a majority has denied an extension. After the deadline the keys may simply have expired. */
+  #describeDenial(): string {
+    const why = "on too many nodes its keys are gone or belong to another client";
+    return remainingMs(this.#lease.deadline, this.#now()) > 0 ? withUsualCauses(why) : why;
   }
 
   get #extendAt(): number {

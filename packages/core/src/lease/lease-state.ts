@@ -1,4 +1,4 @@
-import { LeaseLostError, type RedlockError } from "../base/errors.ts";
+import { LeaseLostError, type RedlockError, withUsualCauses } from "../base/errors.ts";
 import { RELEASE_OUTCOMES, type ReleaseOutcome } from "../base/events.ts";
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
@@ -217,7 +217,7 @@ export class LeaseState implements ExtendedLease {
       this.#leftMs() > 0 &&
       wereKeysGone(lock.claim, votesByNode)
     ) {
-      this.notice.report("its keys were gone before its release", votes);
+      this.notice.report(withUsualCauses("its keys were gone before its release"), votes);
     }
     this.nodeGroup.events.emit("released", { resources, outcome, votes });
     return outcome;

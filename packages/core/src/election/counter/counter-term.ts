@@ -1,4 +1,4 @@
-import { LeaseLostError, type QuorumUnreachableError } from "../../base/errors.ts";
+import { LeaseLostError, type QuorumUnreachableError, withUsualCauses } from "../../base/errors.ts";
 import { deadlineAfter, remainingMs } from "../../base/validity.ts";
 import { COUNTER_ELECTION_CAMPAIGN, COUNTER_ELECTION_RESIGN } from "../../lua/scripts.generated.ts";
 import { isForbidden, unsupportedError } from "../../nodes/run-script.ts";
@@ -118,7 +118,8 @@ export class CounterTerm implements LeaderTerm {
       this.#isNamed = id === this.#id;
       // A leader that counts 1 was elected again after its term had ended, which would be another term.
       if (own === "0" || (own === "1") !== isFirst) {
-        return this.#lose("lost: the node has another leader, or has fallen back");
+        const why = "lost: the node has another leader, or has fallen back";
+        return this.#lose(this.#leftMs() > 0 ? withUsualCauses(why) : why);
       }
       if (!this.#isHeld()) return;
       this.#lastCount = own;
