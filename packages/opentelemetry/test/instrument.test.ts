@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SpanStatusCode, trace } from "@opentelemetry/api";
 import { once, ReadWriteLock, Redlock, Semaphore } from "@redlatch/core";
 import { type MemoryNode, memoryNode } from "@redlatch/testing";
-import { afterEach, beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type InstrumentOptions, instrument } from "../src/index.ts";
 import { Telemetry } from "./telemetry.ts";
 
@@ -46,6 +46,17 @@ it("an acquisition and its hold are measured in seconds, and counted while they 
   expect(await telemetry.sum("redlatch.hold.duration")).toBeGreaterThan(0.045);
   expect(await telemetry.sum("redlatch.hold.duration")).toBeLessThan(5);
   expect(await telemetry.sum("redlatch.acquire.duration")).toBeLessThan(5);
+});
+
+it("a Redlock of another copy of the package is measured behind a Proxy that forwards only get", async () => {
+  vi.resetModules();
+  const redlock = new (await import("@redlatch/core")).Redlock(nodes);
+  redlocks.push(redlock);
+  const proxy = new Proxy({} as Redlock, { get: (_, name) => Reflect.get(redlock, name) });
+  instrument(proxy);
+  await new Semaphore(proxy, "a", 1).using(() => {});
+  expect(await telemetry.values("redlatch.acquire.duration")).toEqual({ "outcome=acquired": 1 });
+  expect(await telemetry.values("redlatch.hold.duration")).toEqual({ "outcome=released": 1 });
 });
 
 it("the hits, runs and timeouts of once have different outcomes", async () => {

@@ -1,0 +1,126 @@
+import { runInNewContext } from "node:vm";
+import type { RedisNode } from "@redlatch/core";
+import { expect, it, onTestFinished, vi } from "vitest";
+import { compete, KINDS, type Kind, loadCopy } from "./memory/every-kind.ts";
+
+type Callback = (error: unknown, reply?: unknown) => void;
+
+const MISSING_GLOBALS = [
+  "TextEncoder",
+  "TextDecoder",
+  "setImmediate",
+  "clearImmediate",
+  "structuredClone",
+  "MessageChannel",
+  "BroadcastChannel",
+  "ReadableStream",
+  "fetch",
+  "Request",
+  "Response",
+];
+
+/** Removes what the environment `jsdom` of Jest 29 lacks, until the test ends. Packages have to be loaded afterwards. */
+function imitateJsdom(): void {
+  const remove = (owner: object, name: string): void => {
+    const property = Object.getOwnPropertyDescriptor(owner, name) as PropertyDescriptor;
+    Reflect.deleteProperty(owner, name);
+    onTestFinished(() => void Object.defineProperty(owner, name, property));
+  };
+  for (const name of MISSING_GLOBALS) remove(globalThis, name);
+  remove(AbortSignal, "any");
+  remove(AbortSignal, "timeout");
+  remove(AbortSignal.prototype, "throwIfAborted");
+  remove(Object.getPrototypeOf(crypto), "randomUUID");
+  // Bluebird, which redlock 4 uses, needs no setImmediate if it finds this class.
+  vi.stubGlobal("MutationObserver", class {});
+  const startTimer = setTimeout;
+  vi.stubGlobal("setTimeout", (callback: () => void, ms: number) =>
+    Number(startTimer(callback, ms)),
+  );
+  onTestFinished(() => void vi.unstubAllGlobals());
+  vi.resetModules();
+}
+
+/** In Jest, a driver's buffers come from another realm. */
+const OtherBytes: typeof Uint8Array = runInNewContext("Uint8Array");
+
+const replyWithBytes = (node: RedisNode): RedisNode => ({
+  ...node,
+  async send(command, options) {
+    const reply = await node.send(command, options);
+    return typeof reply === "string" ? OtherBytes.from(Buffer.from(reply)) : reply;
+  },
+});
+
+it("every kind of lock sends the same commands and ends in the same way in jsdom", async () => {
+  async function competeForAll(): Promise<string[][]> {
+    const copy = await loadCopy();
+    const histories: string[][] = [];
+    for (const kind of Object.keys(KINDS) as Kind[])
+      histories.push(await compete(kind, { copies: [copy, copy] }));
+    return histories;
+  }
+  const expected = await competeForAll();
+  imitateJsdom();
+  expect(await competeForAll()).toEqual(expected);
+});
+
+it("once reads replies of bytes and limits the bytes of a value in jsdom", async () => {
+  imitateJsdom();
+  const { once, Redlock } = await loadCopy();
+  const { memoryNode, virtualClock } = await import("@redlatch/testing");
+  const clock = virtualClock();
+  const redlock = new Redlock([replyWithBytes(memoryNode({ clock }))], { clock });
+  const run = (key: string, value: string) =>
+    clock.runUntil(once(redlock, key, { keepMs: 1_000 }, () => value));
+  await run("a", "100% Zürich 🔒");
+  expect(await run("a", "")).toEqual({ ran: false, value: "100% Zürich 🔒" });
+  await expect(run("b", "%é".repeat(90_000))).rejects.toThrow("it has 270012 bytes");
+});
+
+it("the conformance cases run in jsdom", async () => {
+  imitateJsdom();
+  const { memoryNode } = await import("@redlatch/testing");
+  const { conformanceCases } = await import("@redlatch/testing/conformance");
+  await Promise.all(conformanceCases.map(({ run }) => run(replyWithBytes(memoryNode()))));
+});
+
+it("the replacements wait for a busy lock in jsdom", async () => {
+  imitateJsdom();
+  const node = (await import("@redlatch/testing")).memoryNode();
+  const send =
+    (name: string) =>
+    (...args: unknown[]) => {
+      // redlock 4 passes a callback.
+      const callback = typeof args.at(-1) === "function" && (args.pop() as Callback);
+      const reply = node.send([name, ...args.flat().map(String)]);
+      return callback ? reply.then((value) => callback(null, value), callback) : reply;
+    };
+  const client = { eval: send("EVAL"), evalsha: send("EVALSHA") } as never;
+  const { default: Redlock5 } = await import("@redlatch/redlock");
+  const { default: Redlock4 } = await import("@redlatch/redlock-4");
+  const { Mutex, Semaphore } = await import("@redlatch/redis-semaphore");
+  const retries = { retryDelay: 10, retryCount: 1_000 };
+  // With this interval, the holder refreshes with a timer of its own.
+  const options = { lockTimeout: 30_000, refreshInterval: 60_000 };
+  async function hold(lock: InstanceType<typeof Mutex | typeof Semaphore>) {
+    await lock.acquire();
+    return () => lock.release();
+  }
+  const ways = [
+    () =>
+      new Redlock5([client], retries).acquire(["a"], 30_000).then((lock) => () => lock.release()),
+    () => new Redlock4([client], retries).lock("b", 30_000).then((lock) => () => lock.unlock()),
+    () => hold(new Mutex(client, "c", options)),
+    () => hold(new Semaphore(client, "d", 1, options)),
+  ];
+  for (const acquire of ways) {
+    const release = await acquire();
+    const onAcquired = vi.fn((releaseNext: () => unknown) => releaseNext());
+    const waiting = (async () => onAcquired(await acquire()))();
+    await new Promise((resolve) => setTimeout(resolve, 30));
+    expect(onAcquired).not.toHaveBeenCalled();
+    await release();
+    await waiting;
+  }
+});
