@@ -71,7 +71,7 @@ export function reentrant<Fencing extends boolean>(
 ): ReentrantRedlock<Fencing> {
   if (typeof Object(redlock)["~open"] !== "function")
     throw new TypeError(`reentrant takes a Redlock, got ${typeof redlock}`);
-  const core = redlock as Redlock & Internals;
+  const core = redlock as Redlock<Fencing> & Internals;
   const host = core["~state"]?.() ?? (core as Host);
   const instance = host["~reentrant"] ?? new Reentrant();
   host["~reentrant"] = instance;
