@@ -40,8 +40,10 @@ export const KINDS = {
     new copy.Semaphore(redlock, "a", 2).using(options, work),
   "a semaphore that is only tried": ({ copy, redlock, options: { signal }, work }) =>
     new copy.Semaphore(redlock, "a", 1).tryUsing({ signal }, work),
-  "a read-write lock": ({ copy, redlock, number, options, work }) =>
-    new copy.ReadWriteLock(redlock, "a")[number % 3 ? "read" : "write"].using(options, work),
+  "a read-write lock": ({ copy, redlock, number, options, work }) => {
+    const { read, write } = new copy.ReadWriteLock(redlock, "a");
+    return number % 3 ? read.using(options, work) : write.using(options, work);
+  },
   "once and forget": ({ copy, redlock, number, options, work }) =>
     number % 7
       ? copy.once(redlock, "a", { ...options, keepMs: 200 }, work)
@@ -104,7 +106,7 @@ export async function compete(
         return "Zürich 🔒";
       };
       const task = { copy, otherCopy, redlock, node, clock, random, number, options, work };
-      const result = await KINDS[kind](task).catch((error) => error);
+      const result = await KINDS[kind](task).catch((error: unknown) => error);
       note("ends", number, result);
       await deployment.sleep(deployment.vary(100));
     }

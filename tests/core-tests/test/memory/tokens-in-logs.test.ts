@@ -33,7 +33,7 @@ it.each(Object.entries(CALLS))(
     const error = await deployment.run(refused.catch((error) => error));
     expect(JSON.stringify(error)).toContain("s3cret");
     expect(print(new Error("failed", { cause: error }))).not.toContain("s3cret");
-    await deployment.run(holding);
+    await deployment.run<unknown>(holding);
   },
 );
 

@@ -1,3 +1,4 @@
+import type { RedisNode } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
 import { afterEach, expect, it, vi } from "vitest";
 import { Deployment } from "./deployment.ts";
@@ -25,7 +26,15 @@ it("a server is not reported as failing because a Worker has cancelled a command
   vi.stubGlobal("WebSocketPair", class {});
   const deployment = new Deployment(3);
   deployment.roundTripsMs[2] = 400;
-  const redlock = deployment.redlock({}, undefined, first.Redlock);
+  const cancellable = (node: RedisNode): RedisNode => ({
+    ...node,
+    send: (command, options) =>
+      new Promise((resolve, reject) => {
+        options.signal.addEventListener("abort", () => reject(new Error("aborted")));
+        node.send(command, options).then(resolve, reject);
+      }),
+  });
+  const redlock = deployment.redlock({ nodeTimeoutMs: 2_000 }, cancellable, first.Redlock);
   const onFailure = vi.fn();
   redlock.on("nodeFailed", onFailure);
   await deployment.run(
@@ -71,7 +80,7 @@ it("a candidate stops if the reason of its abort is a ResourceHeldError", async 
   let refusals = 0;
   // Without a limit, a candidate that attempts again would block the event loop.
   redlock.on("refused", () => ++refusals === 10 && redlock.close());
-  const signal = AbortSignal.abort(new first.ResourceHeldError(["b"]));
+  const signal = AbortSignal.abort(new second.ResourceHeldError(["b"]));
   await deployment.run(new second.Election(redlock, "a").run(() => {}, { signal }));
   expect(refusals).toBe(1);
 });
