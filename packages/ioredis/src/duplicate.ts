@@ -1,9 +1,17 @@
 import type { Driver } from "./client.ts";
 
-/** Options for locks, which override those of the user's client. All of them are documented by ioredis. */
+/** The user's scripts become methods, which may replace those of ioredis. Each new connection would send the fieldsets. */
+const WITHOUT_DEFINITIONS = { scripts: undefined, himportFieldsets: undefined } as const;
+
+/**
+ * Options for locks, which override those of the user's client. All of them are documented by ioredis.
+ * test/options.test.ts lists every option, including those that are inherited.
+ */
 const SETTINGS = {
   // Commands in flight when the connection is lost are rejected at once and never sent again.
   retryStrategy: null,
+  // Otherwise an error reply, such as NOSCRIPT, could end the connection. The supervisor itself leaves a replica.
+  reconnectOnError: null,
   // Otherwise it would ask the Sentinels forever, and votes could not say why none has named a master.
   sentinelRetryStrategy: null,
   // ioredis needs the queue while it moves the connection to another server. At other times nothing enters it.
@@ -21,6 +29,11 @@ const SETTINGS = {
   disconnectTimeout: 100,
   // With Sentinel: disconnects from the old master as soon as there is a new one.
   failoverDetector: true,
+  // With Sentinel: replicas never vote.
+  role: "master",
+  // A connection in monitor mode takes no commands.
+  monitor: false,
+  ...WITHOUT_DEFINITIONS,
 } as const;
 
 /** Options for a Cluster itself. Its connections to the nodes get the options above. */
@@ -32,6 +45,17 @@ const CLUSTER_SETTINGS = {
   enableAutoPipelining: false,
   // Replicas never vote.
   scaleReads: "master",
+  // Otherwise commands would fail while the connection to their master is being opened.
+  enableOfflineQueue: true,
+  // The defaults of ioredis. A lock has to follow a slot that moves, and a vote is worthless after a long pause.
+  maxRedirections: 16,
+  retryDelayOnMoved: 0,
+  retryDelayOnTryAgain: 100,
+  retryDelayOnClusterDown: 100,
+  // Every node gets all messages, so one connection to any of them is enough.
+  subscriberNodeRole: "all",
+  shardedSubscribers: false,
+  ...WITHOUT_DEFINITIONS,
 } as const;
 
 /** Creates a connection for locks to the client's server. It does not connect yet, and never reconnects by itself. */

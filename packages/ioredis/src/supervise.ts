@@ -33,7 +33,8 @@ export function supervise(client: Driver, replication: Replication | undefined):
 }
 
 function asUserClient(client: Driver): UserClient {
-  const { db, redisOptions, password = redisOptions?.password, scaleReads } = client.options;
+  const { db, redisOptions, password = redisOptions?.password, role, scaleReads } = client.options;
+  const usesOnlyMasters = (scaleReads ?? role ?? "master") === "master";
   const user: UserClient = {
     name: nodeName(client),
     database: client.isCluster ? undefined : db || 0,
@@ -44,7 +45,7 @@ function asUserClient(client: Driver): UserClient {
       return client.status !== "end";
     },
     get isReady() {
-      return client.status === "ready" && (scaleReads ?? "master") === "master";
+      return client.status === "ready" && usesOnlyMasters;
     },
     checkDatabase() {
       if ((client.condition?.select ?? user.database) !== user.database) warnOfOtherDatabase(user);

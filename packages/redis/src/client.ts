@@ -56,19 +56,27 @@ export interface Cluster extends Emitter {
   readonly masters: readonly unknown[];
   readonly slots: readonly { readonly master: { readonly client?: Client } }[];
   nodeClient(node: object): Promise<Client>;
-  sendCommand(key: string, isReadonly: false, args: readonly string[]): Promise<unknown>;
+  sendCommand(
+    key: string,
+    isReadonly: false,
+    args: readonly string[],
+    options?: object,
+  ): Promise<unknown>;
   /** Private, but the only place with the addresses of a cluster. */
   readonly _options?: { readonly rootNodes?: readonly Place[] };
 }
 
 export interface Sentinel extends Emitter {
   getMasterNode(): unknown;
-  sendCommand(isReadonly: false, args: readonly string[]): Promise<unknown>;
+  sendCommand(isReadonly: false, args: readonly string[], options: object): Promise<unknown>;
   /** Private, but the only way to get the client of the master. */
   _execute?<T>(isReadonly: false, task: (client: Client) => Promise<T>): Promise<T>;
 }
 
 export type Driver = Client | Pool | Cluster | Sentinel;
+
+/** The options of a command that goes through the user's driver, whose own type mapping would change the reply. */
+export const PLAIN_REPLY: object = { typeMapping: {} };
 
 export const isClient = (driver: Driver): driver is Client => "options" in driver;
 export const isPool = (driver: Driver): driver is Pool => "execute" in driver;

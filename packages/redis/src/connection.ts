@@ -1,7 +1,7 @@
 import { type Connection, type ConnectionEvents, hidePassword } from "@redlatch/connection";
 import type { Client } from "./client.ts";
 
-/** Options for locks, which override those of the user's client. */
+/** Options for locks, which override those of the user's client. test/options.test.ts lists every option. */
 const SETTINGS = {
   // If the connection is lost, all its commands are rejected at once and never sent again.
   disableOfflineQueue: true,
@@ -9,11 +9,15 @@ const SETTINGS = {
   commandOptions: { timeout: undefined },
   // If it were shared with the user's client, it would be emptied each time this connection closes.
   clientSideCache: undefined,
+  // Otherwise the server would track each key that a script reads, and report its changes.
+  emitInvalidate: false,
   commandsQueueMaxLength: undefined,
 };
 
 const SOCKET_SETTINGS = {
   socketTimeout: undefined,
+  // The user's connection occupies that port.
+  localPort: undefined,
   // The duplicate is destroyed at its first failure. With `false`, node-redis 5 could no longer clean up after it.
   reconnectStrategy: 50,
 };

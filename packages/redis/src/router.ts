@@ -19,6 +19,7 @@ import {
   isPool,
   isSentinel,
   lendsClient,
+  PLAIN_REPLY,
   type Pool,
   type Sentinel,
 } from "./client.ts";
@@ -85,7 +86,8 @@ export class Router {
 
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {
     const driver = this.#driver;
-    if (isSentinel(driver) && !lendsClient(driver)) return driver.sendCommand(false, command);
+    if (isSentinel(driver) && !lendsClient(driver))
+      return driver.sendCommand(false, command, PLAIN_REPLY);
     this.#lastUsed = undefined;
     const master =
       driver.isOpen &&
@@ -98,7 +100,7 @@ export class Router {
       const { message, code, cause } = error as Error & { code?: string };
       if (isCluster(driver) && /^(MOVED|ASK) /.test(message)) {
         // The command was not executed. The driver finds the new place of the key.
-        if (!this.#replication) return driver.sendCommand(options.key, false, command);
+        if (!this.#replication) return driver.sendCommand(options.key, false, command, PLAIN_REPLY);
         // It would not wait for the replicas, so it only gets a command that makes it update its slots.
         await driver.sendCommand(options.key, false, ["PTTL", options.key]);
         if (this.#findMaster(options.key) !== master) return this.send(command, options, name);

@@ -5,7 +5,7 @@ import {
   Supervisor,
   type UserClient,
 } from "@redlatch/connection";
-import { type Client, type Driver, isCluster, isPool } from "./client.ts";
+import { type Client, type Driver, isCluster, isPool, PLAIN_REPLY } from "./client.ts";
 import { connect } from "./connection.ts";
 import { nodeName } from "./name.ts";
 import { watchSelect } from "./select.ts";
@@ -51,7 +51,7 @@ function asUserClient(client: Client, owner: Driver | undefined): UserClient {
       return client.isOpen && client.isReady;
     },
     checkDatabase: (key) => checkDatabase?.(user, key),
-    send: (command) => client.sendCommand(command, { typeMapping: {} }),
+    send: (command) => client.sendCommand(command, PLAIN_REPLY),
     connect: (events) => connect(client, events),
   };
   return user;

@@ -53,7 +53,7 @@ async function statistics(servers: readonly RealServer[], section: string): Prom
   return sections.join("\n");
 }
 
-describe.each(drivers)("a cluster of $driver", ({ createCluster }) => {
+describe.each(drivers)("a cluster of $driver", ({ createCluster, RESP_TYPES }) => {
   type Options = Omit<Parameters<typeof createCluster>[0], "rootNodes">;
   const make = (options: Options = {}, roots: readonly { url: string }[] = masters) => {
     const rootNodes = roots.map(({ url }) => ({ url }));
@@ -132,7 +132,10 @@ describe.each(drivers)("a cluster of $driver", ({ createCluster }) => {
   });
 
   it("a command follows redirections: ASK while a slot is moved, MOVED afterwards", async () => {
-    const { client, node } = make();
+    // The driver's type mapping must not change the reply.
+    const { client, node } = make({
+      commandOptions: { typeMapping: { [RESP_TYPES.NUMBER]: String } },
+    });
     await client.connect();
     const key = "moving";
     const slot = String(await masters[0]!.command("CLUSTER", "KEYSLOT", key));

@@ -8,6 +8,7 @@ export {
   type TcpProxy,
   tcpProxy,
 } from "./network/tcp-proxy.ts";
+export { listTrials, type OptionDecision, type OptionTrial } from "./option-table.ts";
 export { outcome } from "./outcome.ts";
 export { type PollingOptions, pollUntil } from "./polling.ts";
 export { type ProcessState, processState } from "./processes/process-state.ts";
