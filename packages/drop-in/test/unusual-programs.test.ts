@@ -1,4 +1,4 @@
-import { outcome } from "@redlatch/test-servers";
+import { lazy, outcome } from "@redlatch/test-servers";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import { redisSemaphore, redlatch } from "../../redis-semaphore/test/libraries.ts";
 import * as five from "../../redlock/test/packages.ts";
@@ -94,6 +94,22 @@ describe.each([
     await mutex.release();
     expect(await client.dbsize()).toBe(0);
   });
+
+  it.each([true, false])(
+    "a client behind a lazy Proxy works, and no constructor touches it (binds methods: %s)",
+    async (binds) => {
+      await client.ping();
+      const create = vi.fn(() => client);
+      const proxy = lazy(create, binds) as never;
+      const [five, four] = [new Five([proxy]), new Four([proxy])];
+      const others = [new Mutex(proxy, "a"), new Semaphore(proxy, "a", 1)];
+      expect(create).not.toHaveBeenCalled();
+      await (await five.acquire(["a"], 30_000)).release();
+      await (await four.lock("a", 30_000)).unlock();
+      for (const lock of others) await lock.acquire().then(() => lock.release());
+      expect(await client.dbsize()).toBe(0);
+    },
+  );
 
   it("`using` extends and releases a stub of a lock, and reports its loss", async () => {
     const error = new Error("lost");

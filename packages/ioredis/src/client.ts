@@ -82,7 +82,8 @@ export interface Socket {
 }
 
 /**
- * Checks that a value is an ioredis client of a master. Looks at its members, so that the driver need not be imported.
+ * Checks that a value is an ioredis client of a master. Reads its members, so that the driver need not be imported. It does
+ * not ask with `in`, which a lazy Proxy does not forward.
  *
  * @throws TypeError if it is something else, or reads from a replica, whose replies are never votes.
  */
@@ -96,11 +97,26 @@ export function asDriver(client: unknown): Driver {
   return shape;
 }
 
-function describeMismatch(shape: Driver, client: unknown): string | undefined {
-  if ("isOpen" in shape) return "node-redis: use @redlatch/redis";
-  if ("createScript" in shape) return "Upstash: use @redlatch/upstash";
-  if (!("isCluster" in shape)) {
-    if ("sendCommand" in shape) return "ioredis 4 or older";
+/**
+ * Whether the client's methods run on the client itself. Behind a lazy Proxy that does not bind them, what they write to
+ * `this` is lost. That breaks `connect()`, and after `on()` the client can drop all its listeners.
+ */
+export const hasBoundMethods = (client: Driver): boolean =>
+  Object.hasOwn(client.valueOf(), "status");
+
+/** Members by which clients of other libraries are recognised. */
+interface Foreign {
+  /** In clients of node-redis. */
+  readonly isOpen?: boolean;
+  /** In clients of Upstash. */
+  readonly createScript?: unknown;
+}
+
+function describeMismatch(shape: Driver & Foreign, client: unknown): string | undefined {
+  if (shape.isOpen !== undefined) return "node-redis: use @redlatch/redis";
+  if (shape.createScript) return "Upstash: use @redlatch/upstash";
+  if (shape.isCluster === undefined) {
+    if (shape.sendCommand !== undefined) return "ioredis 4 or older";
     // Its class, not its text, which may be a URL with a password.
     const type = client == null ? client : client.constructor.name;
     return `${type}. For tests, use memoryNode() of @redlatch/testing`;

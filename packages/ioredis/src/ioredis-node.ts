@@ -60,7 +60,8 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
     throw new TypeError(
       "minReplicas does not work with the Cluster of this ioredis, which hides the masters of its slots: use ioredis 5 or 6, or node-redis",
     );
-  const supervisor = attach(client, "supervisor", replication, () =>
+  // Each client has an object of its own for its options, which is the same behind every Proxy.
+  const supervisor = attach(userClient.options, "supervisor", replication, () =>
     supervise(userClient, replication),
   );
   return {

@@ -1,4 +1,7 @@
 import {
+  after,
+  type Connection,
+  type ConnectionEvents,
   hidePassword,
   isWorkerd,
   type Replication,
@@ -7,14 +10,23 @@ import {
   warnOfOtherDatabase,
 } from "@redlatch/connection";
 import { call } from "./call.ts";
-import type { Driver } from "./client.ts";
+import { type Driver, hasBoundMethods } from "./client.ts";
 import { connect } from "./connection.ts";
 import { nodeName } from "./name.ts";
 import { guardInnerConnections, ignoreLaterErrors } from "./socket.ts";
 
+/** How often the status of a client is read if the adapter cannot listen to it. */
+const POLL_MS = 250;
+
 /** Creates the supervisor of a client, whose connections open and close with it. */
 export function supervise(client: Driver, replication: Replication | undefined): Supervisor {
   const supervisor = new Supervisor(asUserClient(client), replication);
+  if (hasBoundMethods(client)) listen(client, supervisor);
+  if (client.status !== "wait") supervisor.open();
+  return supervisor;
+}
+
+function listen(client: Driver, supervisor: Supervisor): void {
   let cause: unknown;
   // Without a listener ioredis prints the errors.
   client.on("error", (error) => {
@@ -28,8 +40,6 @@ export function supervise(client: Driver, replication: Replication | undefined):
     supervisor.open();
   });
   client.on("end", () => supervisor.close(cause));
-  if (client.status !== "wait") supervisor.open();
-  return supervisor;
 }
 
 function asUserClient(client: Driver): UserClient {
@@ -52,10 +62,27 @@ function asUserClient(client: Driver): UserClient {
     },
     send: (command) => call(client, command),
     connect(events) {
+      if (!hasBoundMethods(client)) return connectAndPoll(client, events);
       // Only the user's connection keeps the process alive. In workerd it would be tied to this request.
       if (client.status === "wait" && !isWorkerd()) client.connect().catch(() => {});
       return connect(client, events);
     },
   };
   return user;
+}
+
+/** Opens a connection that ends with the client, without a listener. */
+function connectAndPoll(client: Driver, events: ConnectionEvents): Connection {
+  const connection = connect(client, events);
+  const { close } = connection;
+  const poll = (): void => {
+    if (client.status === "end") events.onFailure(undefined);
+    else cancelPoll = after(POLL_MS, poll);
+  };
+  let cancelPoll = after(POLL_MS, poll);
+  connection.close = () => {
+    cancelPoll();
+    close();
+  };
+  return connection;
 }

@@ -1,6 +1,7 @@
 import { getEventListeners, once } from "node:events";
 import {
   freePort,
+  lazy,
   outcome,
   PRE_SHARED_KEY,
   type RealServer,
@@ -45,6 +46,17 @@ describe.each(drivers)("$driver before its first ready", ({ Redis }) => {
     const replies = await Promise.all(["a", "b", "c"].map((key) => send(node, ["INCR", key])));
     expect(replies).toEqual([1, 1, 1]);
     expect(connect).toHaveBeenCalledTimes(1);
+  });
+
+  it("a Proxy that does not bind methods leaves a lazy client able to connect, and its listeners in place", async () => {
+    const client = closing(new Redis(server.port, { lazyConnect: true }));
+    const node = ioredisNode(lazy(() => client, false));
+    const onEnd = vi.fn();
+    client.on("end", onEnd);
+    expect(await send(node, ["INCR", "n"])).toBe(1);
+    expect(await client.get("n")).toBe("1");
+    client.disconnect();
+    await expect.poll(() => onEnd).toHaveBeenCalled();
   });
 
   it("commands are sent in the order of their calls, even if a listener to ready sends one", async () => {

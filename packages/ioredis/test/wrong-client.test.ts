@@ -1,3 +1,4 @@
+import { lazy } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import { ioredisNode } from "../src/index.ts";
 import { closing, drivers } from "./drivers.ts";
@@ -8,12 +9,13 @@ it("a client of node-redis is refused with the name of its package", () => {
   const nodeRedis = { isOpen: true, isReady: true, options: {}, sendCommand() {} };
   expect(make(nodeRedis)).toThrow(TypeError);
   expect(make(nodeRedis)).toThrow("node-redis: use @redlatch/redis");
+  expect(make(lazy(() => nodeRedis))).toThrow("node-redis: use @redlatch/redis");
 });
 
 it("a client of Upstash is refused with the name of its package, whether its commands are in a proxy or not", () => {
   const upstash = { client: {}, opts: {}, exec() {}, createScript() {} };
   expect(make(upstash)).toThrow("Upstash: use @redlatch/upstash");
-  expect(make(new Proxy(upstash, {}))).toThrow("@redlatch/upstash");
+  expect(make(lazy(() => upstash))).toThrow("@redlatch/upstash");
 });
 
 it.each([

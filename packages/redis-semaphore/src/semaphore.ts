@@ -56,16 +56,21 @@ function semaphoreKind(
 ): LockKind {
   checkKey(key);
   checkNumber("limit", limit);
-  const [client] = [clients].flat();
-  const { keyPrefix = "" } = (client?.options ?? {}) as { keyPrefix?: string };
   return {
     name: "semaphore",
     key: `semaphore:${key}`,
     clients,
     isShared: true,
     createPrimitive: (fullKey, identifier, timeoutMs) =>
-      createSemaphore(fullKey, keyPrefix, limit, nameMembers(identifier), timeoutMs),
+      createSemaphore(fullKey, readKeyPrefix(clients), limit, nameMembers(identifier), timeoutMs),
   };
+}
+
+/** Not for constructors: a client behind a lazy Proxy connects when its first member is read. */
+function readKeyPrefix(clients: RedisClient | RedisClient[]): string {
+  const [client] = [clients].flat();
+  const { keyPrefix = "" } = (client?.options ?? {}) as { keyPrefix?: string };
+  return keyPrefix;
 }
 
 function multiSemaphoreKind(

@@ -92,7 +92,7 @@ export const readKeyPrefix = (driver: Driver): unknown =>
 
 /** No documented member tells these from the clients that they wrap. Either sign is enough. */
 const isMultiDb = (client: object): boolean =>
-  "_mgr" in client || /MultiDb/.test(client.constructor.name);
+  Reflect.get(client, "_mgr") !== undefined || /MultiDb/.test(client.constructor.name);
 
 /** Whether {@link borrowClient} works. A later node-redis may hide the client of a sentinel. */
 export const lendsClient = (sentinel: Sentinel): boolean => sentinel._execute !== undefined;
@@ -104,18 +104,35 @@ export async function borrowClient(driver: Pool | Sentinel): Promise<Client | un
 }
 
 /**
- * Checks that a value is a node-redis client of a master. Looks at its members, so that the driver need not be
- * imported.
+ * Checks that a value is a node-redis client of a master. Reads its members, so that the driver need not be imported.
  *
  * @throws TypeError if it is something else, or reads from a replica, whose replies are never votes.
  */
 export function asDriver(client: unknown): Driver {
-  const mistake = mistakeIn(client as Partial<Client & Foreign> | null | undefined);
+  const driver = unwrap(client as Candidate);
+  const mistake = mistakeIn(driver);
   if (mistake)
     throw new TypeError(
       `nodeRedisNode takes a client of redis 5.11+, like createClient({ url }), got ${mistake}`,
     );
-  return client as Driver;
+  return driver as Driver;
+}
+
+type Candidate = Partial<Client & Foreign & Wrapped> | null | undefined;
+
+interface Wrapped {
+  /** The client itself. Private, but the only way past a Proxy that does not bind methods. */
+  readonly _self: object;
+}
+
+/** Whether a value inherits the driver's methods. A lazy Proxy only forwards them, which is not enough for `duplicate()`. */
+const isInstance = (value: unknown): boolean =>
+  "withTypeMapping" in Object(Object.getPrototypeOf(Object(value)));
+
+/** Returns the client behind a lazy Proxy, and any other value as it is. */
+function unwrap(client: Candidate): Candidate {
+  if (!client?.withTypeMapping || isMultiDb(client)) return client;
+  return [client, client.valueOf(), client._self].find(isInstance) ?? client;
 }
 
 /** Members by which clients of other libraries are recognised. */
@@ -126,7 +143,7 @@ interface Foreign {
   readonly isCluster: boolean;
 }
 
-function mistakeIn(client: Partial<Client & Foreign> | null | undefined): string | undefined {
+function mistakeIn(client: Candidate): string | undefined {
   if (client?.createScript) return "Upstash: use @redlatch/upstash";
   if (client?.isCluster != null) return "ioredis: use @redlatch/ioredis";
   if (!client?.withTypeMapping) {
@@ -136,6 +153,8 @@ function mistakeIn(client: Partial<Client & Foreign> | null | undefined): string
   }
   if (isMultiDb(client))
     return "a multi-database client, which leaves its locks behind when it switches servers: create a plain client for each server";
+  if (!("isOpen" in client))
+    return "a Proxy that hides it: bind the methods that the Proxy returns";
   const driver = client as Driver;
   const places = isCluster(driver) ? listRootNodes(driver) : [client.options];
   // node-redis repeats addresses in its errors.

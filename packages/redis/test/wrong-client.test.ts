@@ -1,3 +1,4 @@
+import { lazy } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import { nodeRedisNode } from "../src/index.ts";
 import { drivers } from "./drivers.ts";
@@ -42,9 +43,15 @@ it("a URL in place of a client is refused without showing it", () => {
   expect(make("redis://:secret@host")).not.toThrow(/secret/);
 });
 
+it("a Proxy that does not bind methods is refused with advice, if a later node-redis hides the client behind it", () => {
+  const proxy = lazy(() => ({ isOpen: true, withTypeMapping() {}, options: {} }), false);
+  expect(make(proxy)).toThrow("bind the methods that the Proxy returns");
+});
+
 describe.each(drivers)("a replica's client of $driver", ({ createClient }) => {
   it("a replica's client is refused, as a replica's replies are never votes", () => {
     expect(make(createClient({ readonly: true }))).toThrow("got a replica's");
+    expect(make(lazy(() => createClient({ readonly: true })))).toThrow("got a replica's");
     expect(make(createClient({ readonly: false }))).not.toThrow();
   });
 });

@@ -29,9 +29,16 @@ export function asHttpClient(redis: unknown): HttpClient {
   return shape.client;
 }
 
-function describeMismatch(shape: { client?: Partial<HttpClient> }, redis: unknown): string | false {
-  if ("isCluster" in shape) return "ioredis: use @redlatch/ioredis";
-  if ("isOpen" in shape) return "node-redis: use @redlatch/redis";
+/** The members that tell the libraries apart. They are read, because a lazy Proxy does not forward `in`. */
+interface Shape {
+  readonly client?: Partial<HttpClient>;
+  readonly isCluster?: boolean;
+  readonly isOpen?: boolean;
+}
+
+function describeMismatch(shape: Shape, redis: unknown): string | false {
+  if (shape.isCluster !== undefined) return "ioredis: use @redlatch/ioredis";
+  if (shape.isOpen !== undefined) return "node-redis: use @redlatch/redis";
   const { client } = shape;
   if (!client) {
     // Its class, not its text, which may be a URL with a password.

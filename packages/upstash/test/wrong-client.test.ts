@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { lazy } from "@redlatch/test-servers";
 import { Redis } from "@upstash/redis";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { upstashNode } from "../src/index.ts";
@@ -14,6 +15,7 @@ it("a client of ioredis is refused with the name of its package", () => {
   const ioredis = { isCluster: false, status: "ready", options: {}, call() {}, pipeline() {} };
   expect(make(ioredis)).toThrow(TypeError);
   expect(make(ioredis)).toThrow("ioredis: use @redlatch/ioredis");
+  expect(make(lazy(() => ioredis))).toThrow("ioredis: use @redlatch/ioredis");
 });
 
 it("a client of node-redis is refused with the name of its package", () => {
@@ -46,6 +48,14 @@ it("a client over a custom Requester is refused, with another way to connect", (
 });
 
 describe.each(drivers)("a client of $driver", ({ make: connect }) => {
+  it.each([true, false])(
+    "a client behind a lazy Proxy is accepted (binds methods: %s)",
+    (binds) => {
+      const proxy = lazy(() => connect({ url: "https://host", token: TOKEN }), binds);
+      expect(upstashNode(proxy).name).toBe("host");
+    },
+  );
+
   const refusal = (config: object): unknown => {
     try {
       return upstashNode(connect(config as never));
