@@ -20,3 +20,7 @@ export function attach<Value>(
   if (!(key in owner)) Object.defineProperty(owner, key, { value: create() });
   return Reflect.get(owner, key);
 }
+
+/** Returns a value that exists once in a process, however many copies of Redlatch it has loaded. */
+export const perProcess = <Value>(name: string, create: () => Value): Value =>
+  attach(globalThis, name, undefined, create);

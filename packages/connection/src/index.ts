@@ -1,4 +1,4 @@
-export { attach } from "./attach.ts";
+export { attach, perProcess } from "./attach.ts";
 export { isInDatabase, warnOfOtherDatabase } from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
 export { OPEN_TIMEOUT_MS } from "./duplicate.ts";

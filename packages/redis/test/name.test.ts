@@ -1,5 +1,5 @@
 import { Redlock } from "@redlatch/core";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { nodeRedisNode } from "../src/index.ts";
 import { drivers } from "./drivers.ts";
 
@@ -45,6 +45,16 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     ].map((client) => nodeRedisNode(client).name);
     for (const name of names) expect(name).toMatch(/^node-redis-\d+$/);
     expect(new Set(names).size).toBe(3);
+  });
+
+  it("pools get different names from two copies of the package", async () => {
+    const names = new Set<string>();
+    for (const url of ["redis://a", "redis://b"]) {
+      vi.resetModules();
+      const copy = await import("../src/index.ts");
+      names.add(copy.nodeRedisNode(createClientPool({ url })).name);
+    }
+    expect(names.size).toBe(2);
   });
 
   it("a node's name is a number for a cluster that does not show it either", () => {

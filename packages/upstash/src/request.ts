@@ -67,8 +67,8 @@ function toFailure(error: unknown): unknown {
 /** How Node, Deno, Bun and workerd report a connection that ended before the answer, such as one that was kept alive. */
 const CONNECTION_LOST = /ECONNRESET|EPIPE|side closed|connection (was )?(closed|reset|lost)/i;
 
-/** Tells the core that another request may well work. */
+/** Tells the core that another request may well work. Under Jest, an error of fetch is no instance of our `Error`. */
 const markLostConnection = (error: unknown): unknown =>
-  error instanceof Error && CONNECTION_LOST.test(error.message)
-    ? Object.assign(error, { isConnectionLost: true })
+  CONNECTION_LOST.test(Object(error).message)
+    ? Object.assign(error as Error, { isConnectionLost: true })
     : error;

@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { runInNewContext } from "node:vm";
 import { Redlock, type RedlockEvents } from "@redlatch/core";
 import {
   type ForcedAnswer,
@@ -7,7 +8,7 @@ import {
   type ServerPool,
   startServers,
 } from "@redlatch/test-servers";
-import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { upstashNode } from "../src/index.ts";
 import { drivers, send, serving, TOKEN } from "./drivers.ts";
 
@@ -205,4 +206,12 @@ describe("the secrets", () => {
     for (const spy of printed) expect(spy).not.toHaveBeenCalled();
     vi.restoreAllMocks();
   });
+});
+
+it("a lost connection is recognised in an error of another realm, as fetch throws it under Jest", async () => {
+  const error = runInNewContext('new Error("Network connection lost.")');
+  const fetch = vi.spyOn(globalThis, "fetch").mockRejectedValue(error);
+  onTestFinished(() => fetch.mockRestore());
+  const node = upstashNode(drivers[0].make({ url: "http://127.0.0.1:1", token: TOKEN }));
+  await expect(send(node, ["GET", "a"])).rejects.toMatchObject({ isConnectionLost: true });
 });

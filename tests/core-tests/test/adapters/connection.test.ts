@@ -1,10 +1,21 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
 import { outcome, startServers, tcpProxy } from "@redlatch/test-servers";
+import { Redis } from "ioredis";
 import { describe, expect, it, vi } from "vitest";
 import { passIdleMinute } from "../../../../packages/redis/test/drivers.ts";
-import { adapters, asApp, send, startServer } from "./clients.ts";
+import { adapters, asApp, collectWarnings, send, startServer } from "./clients.ts";
 import { countRoundTrips } from "./round-trips.ts";
+
+it("two copies of the package print a warning once", async () => {
+  const warnings = collectWarnings();
+  const client = new Redis(1, "127.0.0.1", { lazyConnect: true });
+  for (let copy = 0; copy < 2; copy++) {
+    vi.resetModules();
+    (await import("@redlatch/ioredis")).ioredisNode(client, { replicas: 1 } as never);
+  }
+  expect(warnings).toEqual([expect.stringContaining("did you mean minReplicas")]);
+});
 
 describe.each(adapters)("$driver", ({ open }) => {
   it("the first command after a restart succeeds, whatever the client's reconnect delay is", async () => {
