@@ -5,6 +5,10 @@ import { after } from "./timer.ts";
 
 /** Limits an attempt to connect, as a server may accept a connection and never answer. */
 export const OPEN_TIMEOUT_MS = 10_000;
+/** How long a command may be unanswered before another connection is tried. */
+export const SILENCE_MS = 2_000;
+/** A connection that was not used for this long may be dead: firewalls drop it, and a frozen process misses its end. */
+export const IDLE_MS = 30_000;
 
 /** A connection of our own, from the attempt to open it to its end. */
 export class Duplicate {

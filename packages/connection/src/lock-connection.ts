@@ -1,6 +1,6 @@
 import type { Command, SendOptions } from "@redlatch/core";
 import type { UserClient } from "./driver.ts";
-import { Duplicate, OPEN_TIMEOUT_MS } from "./duplicate.ts";
+import { Duplicate, IDLE_MS, OPEN_TIMEOUT_MS, SILENCE_MS } from "./duplicate.ts";
 import { connectionLost, describeAttempt, isReplica, notSent } from "./errors.ts";
 import { Fallback } from "./fallback.ts";
 import { after } from "./timer.ts";
@@ -11,10 +11,6 @@ const RETRY_MS = 100;
 const DENIED_RETRY_MS = 5_000;
 /** The least time between two connections that are given up because they lead to a replica. */
 const DEMOTED_RETRY_MS = 500;
-/** How long a command may be unanswered before another connection is tried. */
-const SILENCE_MS = 2_000;
-/** A connection that was not used for this long may be dead: firewalls drop it, and a frozen process misses its end. */
-const IDLE_MS = 30_000;
 /** How long a connection that may be dead gets to prove the opposite. */
 const GRACE_MS = 200;
 /** How many commands may wait for a silent server. Some have to, so that releases follow the locks they undo. */
@@ -24,6 +20,14 @@ const MAX_BACKLOG = 1_000;
 interface Waiting {
   readonly sinceMs: number;
   dispatch(): void;
+}
+
+/** Signs that the client's address may lead to another server by now. */
+interface LockConnectionEvents {
+  /** The server has turned out to be a replica. */
+  onDemotion(): void;
+  /** A new connection has taken the place of an earlier one. */
+  onReplacement(): void;
 }
 
 /**
@@ -45,12 +49,11 @@ export class LockConnection {
   #usedMs = 0;
   /** When a connection was last given up because it led to a replica. */
   #demotedMs = -Infinity;
-  readonly #onDemotion: () => void;
+  readonly #events: LockConnectionEvents;
 
-  /** @param onDemotion - Called when the server turns out to be a replica. The address may lead to another one by now. */
-  constructor(client: UserClient, onDemotion: () => void) {
+  constructor(client: UserClient, events: LockConnectionEvents) {
     this.#client = client;
-    this.#onDemotion = onDemotion;
+    this.#events = events;
     this.#fallback = new Fallback(client);
   }
 
@@ -162,7 +165,7 @@ export class LockConnection {
     if (nowMs - this.#demotedMs < DEMOTED_RETRY_MS) return false;
     this.#demotedMs = nowMs;
     duplicate.drain();
-    this.#onDemotion();
+    this.#events.onDemotion();
     return true;
   }
 
@@ -206,7 +209,10 @@ export class LockConnection {
   }
 
   #adopt(candidate: Duplicate): void {
-    this.#current?.drain();
+    if (this.#current) {
+      this.#current.drain();
+      this.#events.onReplacement();
+    }
     this.#current = candidate;
     this.#failure = undefined;
     this.#usedMs = performance.now();

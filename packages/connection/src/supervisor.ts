@@ -17,7 +17,11 @@ export class Supervisor {
   constructor(userClient: UserClient, replication: Replication | undefined) {
     const client = replication ? requireReplicas(userClient, replication) : userClient;
     this.#client = client;
-    this.#locks = perRequest(() => new LockConnection(client, () => this.#subscriber().reopen()));
+    const events = {
+      onDemotion: () => this.#subscriber().reopen(),
+      onReplacement: () => this.#subscriber().closeIfIdle(),
+    };
+    this.#locks = perRequest(() => new LockConnection(client, events));
     this.#subscriber = perRequest(() => new Subscriber(client));
   }
 

@@ -13,3 +13,9 @@ export function after(ms: number, callback: () => void): () => void {
   (timer as { unref?(): void }).unref?.();
   return () => clearTimeout(timer);
 }
+
+/** Returns a function that reads the milliseconds since now. Only the wall clock counts while a machine is suspended. */
+export function startStopwatch(): () => number {
+  const [monotonicMs, wallMs] = [performance.now(), Date.now()];
+  return () => Math.max(performance.now() - monotonicMs, Date.now() - wallMs);
+}

@@ -55,6 +55,8 @@ export interface Driver extends IoredisClient {
       readonly sentinels?: readonly { readonly client: Driver }[];
     } | null;
   };
+  /** Of a Cluster: its connection for subscriptions. Undocumented, so only socket.ts reads it. */
+  readonly subscriber?: { getInstance?(): Driver | null };
   /** Undocumented, so only supervise.ts reads it. Without it there is no warning about `select()`. */
   readonly condition?: { readonly select?: number } | null;
   duplicate(options: object): Driver;

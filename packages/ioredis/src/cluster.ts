@@ -7,9 +7,12 @@ import {
 import type { Command } from "@redlatch/core";
 import { call } from "./call.ts";
 import type { Driver } from "./client.ts";
+import { unrefSubscriber } from "./socket.ts";
 
 /** Sends commands through a Cluster, which follows redirections, or straight to one of its masters. */
-export function routeCluster(cluster: Driver): Pick<Connection, "send" | "findMaster"> {
+export function routeCluster(
+  cluster: Driver,
+): Pick<Connection, "send" | "findMaster" | "subscribe"> {
   const masters = new WeakMap<Driver, Master>();
   return {
     send: (command) => send(cluster, command),
@@ -23,14 +26,19 @@ export function routeCluster(cluster: Driver): Pick<Connection, "send" | "findMa
       if (!masters.has(node)) masters.set(node, { send: (command) => send(node, command) });
       return masters.get(node);
     },
+    async subscribe(channel) {
+      await cluster.subscribe(channel).catch(reportLoss);
+      unrefSubscriber(cluster);
+    },
   };
 }
 
+const send = (driver: Driver, command: Command): Promise<unknown> =>
+  call(driver, command).catch(reportLoss);
+
 const CLOSED = "Connection is closed.";
 
-/** A Cluster stays ready if it loses the connection to one master, so only the error tells of that. */
-function send(driver: Driver, command: Command): Promise<unknown> {
-  return call(driver, command).catch((error) => {
-    throw error.message === CLOSED ? markConnectionLost(error) : error;
-  });
+/** A Cluster stays ready if it loses one of its connections, so only the error tells of that. */
+function reportLoss(error: Error): never {
+  throw error.message === CLOSED ? markConnectionLost(error) : error;
 }

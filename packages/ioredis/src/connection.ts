@@ -1,9 +1,4 @@
-import {
-  type Connection,
-  type ConnectionEvents,
-  hidePassword,
-  type Master,
-} from "@redlatch/connection";
+import { type Connection, type ConnectionEvents, hidePassword } from "@redlatch/connection";
 import { call } from "./call.ts";
 import type { Driver, DriverError } from "./client.ts";
 import { routeCluster } from "./cluster.ts";
@@ -23,12 +18,11 @@ export function connect(client: Driver, events: ConnectionEvents): Connection {
   // The events report how it ends.
   driver.connect().catch(() => {});
   return {
-    ...(client.isCluster ? routeCluster(driver) : sendInBatches(driver)),
+    ...(client.isCluster ? routeCluster(driver) : routeToServer(driver)),
     get isReady() {
       // A Cluster that has lost its only master stays ready as long as it knows a replica.
       return driver.status === "ready" && (!client.isCluster || driver.nodes("master").length > 0);
     },
-    subscribe: (channel) => driver.subscribe(channel),
     unsubscribe: (channel) => driver.unsubscribe(channel),
     close() {
       if (driver.status !== "end") driver.disconnect();
@@ -36,13 +30,14 @@ export function connect(client: Driver, events: ConnectionEvents): Connection {
   };
 }
 
-function sendInBatches(driver: Driver): Master {
+function routeToServer(driver: Driver): Pick<Connection, "send" | "subscribe"> {
   const batch = createBatching();
   return {
     send(command) {
       batch(driver);
       return call(driver, command);
     },
+    subscribe: (channel) => driver.subscribe(channel),
   };
 }
 

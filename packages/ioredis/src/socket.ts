@@ -42,10 +42,22 @@ export function createBatching(): (driver: Driver) => void {
 
 /** Lets the process end while this connection is open. Only the connection of the user's client keeps it alive. */
 export function unrefSocket(driver: Driver): void {
-  driver.on("connect", () => driver.stream?.unref?.());
+  driver.on("connect", () => {
+    driver.stream?.unref?.();
+    for (const sentinel of listSentinels(driver)) unrefSocket(sentinel);
+  });
   // A Cluster has a connection for each of its nodes.
   driver.on("+node", unrefSocket);
 }
+
+/** The same for the connection that a Cluster opens at its first SUBSCRIBE. No event tells of that one. */
+export function unrefSubscriber({ subscriber }: Driver): void {
+  subscriber?.getInstance?.()?.stream?.unref?.();
+}
+
+/** Lists the connections on which a driver listens to Sentinels. It starts to open them when it has reached the master. */
+const listSentinels = ({ connector }: Driver): Driver[] =>
+  connector?.failoverDetector?.sentinels?.map(({ client }) => client) ?? [];
 
 const ignore = (): void => {};
 
@@ -63,7 +75,7 @@ export function guardInnerConnections(driver: Driver): void {
   if (driver.isCluster) driver.on("+node", guardWithDuplicates);
   if (!driver.options.sentinels) return;
   driver.on("connect", () => {
-    for (const { client } of driver.connector?.failoverDetector?.sentinels ?? []) guard(client);
+    for (const sentinel of listSentinels(driver)) guard(sentinel);
   });
 }
 

@@ -1,22 +1,10 @@
 import type { Command, RedisNode } from "@redlatch/core";
-import { Cluster as Cluster6, Redis as Redis6, type RedisOptions } from "ioredis";
-import Redis5, { Cluster as Cluster5 } from "ioredis5";
+import type { Redis as Redis6, RedisOptions } from "ioredis";
 import { afterEach, onTestFinished, vi } from "vitest";
 import type { IoredisClient } from "../src/client.ts";
 import { ioredisNode } from "../src/index.ts";
 
-/** Both supported majors, typed as one: what differs between them is what the tests are for. */
-export const drivers = [
-  { driver: "ioredis 6", module: "ioredis", Redis: Redis6, Cluster: Cluster6, resp3: true },
-  {
-    driver: "ioredis 5",
-    module: "ioredis5",
-    // ioredis 5.0 has no export of that name.
-    Redis: Redis5 as unknown as typeof Redis6,
-    Cluster: Cluster5 as unknown as typeof Cluster6,
-    resp3: false,
-  },
-] as const;
+export { majors as drivers } from "./majors.ts";
 
 const clients = new Set<{ disconnect(): void }>();
 

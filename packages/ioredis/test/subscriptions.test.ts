@@ -13,6 +13,12 @@ async function countClients(server: RealServer): Promise<number> {
     .split("\n").length;
 }
 
+/** How many connections the server has accepted so far. */
+async function countOpened(server: RealServer): Promise<number> {
+  const stats = String(await server.command("INFO", "stats"));
+  return Number(/total_connections_received:(\d+)/.exec(stats)?.[1]);
+}
+
 describe.each(drivers)("subscriptions over $driver", ({ Redis }) => {
   let pool: ServerPool;
   let server: RealServer;
@@ -32,22 +38,7 @@ describe.each(drivers)("subscriptions over $driver", ({ Redis }) => {
     return node as Required<Pick<RedisNode, "subscribe">> & RedisNode;
   }
 
-  it("subscriptions share one connection, which is closed after the last one", async () => {
-    const node = await connected();
-    const before = await countClients(server);
-    const ends = [await node.subscribe("a", nothing), await node.subscribe("b", nothing)];
-    expect(await countClients(server)).toBe(before + 1);
-    for (const end of ends) await end();
-    await pollUntil(
-      "the connection is closed",
-      async () => (await countClients(server)) === before,
-    );
-    const again = await node.subscribe("a", nothing);
-    expect(await countClients(server)).toBe(before + 1);
-    await again();
-  });
-
-  it("share one connection also where several nodes were made of the client", async () => {
+  it("subscriptions share one connection, even if several nodes were made of the client", async () => {
     const client = closing(new Redis(server.url));
     const nodes = Array.from({ length: 20 }, () => ioredisNode(client));
     await send(nodes[0]!, ["PING"]);
@@ -100,7 +91,7 @@ describe.each(drivers)("subscriptions over $driver", ({ Redis }) => {
     },
   );
 
-  it("subscriptions are refused if an ACL denies the channel, and leave no connection", async () => {
+  it("subscriptions are refused if an ACL denies the channel, and a second attempt opens no connection", async () => {
     await server.command(
       "ACL",
       "SETUSER",
@@ -114,11 +105,10 @@ describe.each(drivers)("subscriptions over $driver", ({ Redis }) => {
     const url = server.url.replace("redis://", "redis://quiet:secret@");
     const node = ioredisNode(closing(new Redis(url, soon)));
     await send(node, ["PING"]);
-    const before = await countClients(server);
     await expect(node.subscribe?.("a", nothing)).rejects.toThrow(/NOPERM/);
-    await pollUntil(
-      "the connection is closed",
-      async () => (await countClients(server)) === before,
-    );
+    const opened = await countOpened(server);
+    await expect(node.subscribe?.("a", nothing)).rejects.toThrow(/NOPERM/);
+    // The one that asks is new each time.
+    expect(await countOpened(server)).toBe(opened + 1);
   });
 });

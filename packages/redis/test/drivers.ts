@@ -1,14 +1,8 @@
 import type { Command, RedisNode } from "@redlatch/core";
 import { pollUntil } from "@redlatch/test-servers";
-import * as redis6 from "redis";
-import * as redis5 from "redis5";
 import { afterEach, onTestFinished, vi } from "vitest";
 
-/** Both supported majors, typed as one: what differs between them is what the tests are for. */
-export const drivers = [
-  { driver: "node-redis 6", ...redis6 },
-  { driver: "node-redis 5", ...(redis5 as unknown as typeof redis6) },
-] as const;
+export { majors as drivers } from "./majors.ts";
 
 interface Closable {
   readonly isOpen: boolean;

@@ -47,7 +47,7 @@ export async function checkWakeUps(server: Server): Promise<Problem | undefined>
   let effect = "does not tell of releases, so waiting takes longer";
   try {
     const end = await server.node.subscribe?.(server.key, () => {});
-    // The last subscription ends with its connection, without UNSUBSCRIBE.
+    // The end of the last subscription does not report a refused UNSUBSCRIBE.
     const endLast = await server.node.subscribe?.(`${server.key}:last`, () => {});
     await server.ask(["PUBLISH", server.key, ""]);
     effect = "does not end subscriptions, so waiting clients have to reconnect";

@@ -77,13 +77,15 @@ describe.each(adapters)("$driver", ({ open }) => {
     expect(await send(await client.importNode(), ["CLIENT", "ID"])).toBe(id);
   });
 
-  it("a subscription ends even if the ACL denies UNSUBSCRIBE, and the others stay", async () => {
+  it("a subscription ends even if the ACL denies UNSUBSCRIBE, and the others stay until they end", async () => {
     const server = await startServer();
     await server.command("ACL", "SETUSER", "app", "-unsubscribe");
     const node = open(asApp(server)).createNode();
-    await node.subscribe?.("stays", () => {});
+    const endLast = await node.subscribe?.("stays", () => {});
     const end = await node.subscribe?.("ends", () => {});
     await expect(end?.()).rejects.toThrow("NOPERM");
     await expect.poll(() => server.command("PUBSUB", "CHANNELS")).toEqual(["stays"]);
+    await endLast?.();
+    await expect.poll(() => server.command("PUBSUB", "CHANNELS")).toEqual([]);
   });
 });
