@@ -1,11 +1,12 @@
 import type { UserClient } from "./driver.ts";
 import { IS_IN_DATABASE } from "./lua/scripts.generated.ts";
+import { randomSuffix } from "./random.ts";
 import { warnOnce } from "./warn.ts";
 
 /** Asks the server whether the user's connection is still in the database of its options. */
 export async function isInDatabase(client: UserClient, key: string): Promise<boolean> {
   if (client.database === undefined) return true;
-  const testKey = `${key}:${crypto.randomUUID()}`;
+  const testKey = `${key}:${randomSuffix()}`;
   const reply = await client.send(["EVAL", IS_IN_DATABASE.lua, "1", testKey, `${client.database}`]);
   return Number(reply) === 1;
 }

@@ -160,7 +160,7 @@ export class Router {
       });
     });
     await search.result;
-    signal?.throwIfAborted();
+    if (signal?.aborted) throw signal.reason;
     return this.#findMaster(key);
   }
 

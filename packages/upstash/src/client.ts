@@ -49,11 +49,20 @@ function describeMismatch(shape: Shape, redis: unknown): string | false {
   if (!headers) return "one over a Requester: use defineNode of @redlatch/core";
   // If `fetch` refuses a URL or header, its error repeats it, so both are checked here. Deno's error repeats the whole
   // URL, which may contain a token after a question mark.
-  if (!/^https?:\/\/[^@\s?#]+$/.test(`${baseUrl}`) || !URL.canParse(`${baseUrl}`)) {
+  if (!/^https?:\/\/[^@\s?#]+$/.test(`${baseUrl}`) || !isUrl(`${baseUrl}`)) {
     return "one without a url like https://host, free of credentials";
   }
   return (
     !/^Bearer (?!undefined$)[!-~]+$/.test(`${headers["authorization"]}`) &&
     "one without a token, or with white space in it"
   );
+}
+
+/** Jest's jsdom has no `URL.canParse`. */
+function isUrl(text: string): boolean {
+  try {
+    return Boolean(new URL(text));
+  } catch {
+    return false;
+  }
 }

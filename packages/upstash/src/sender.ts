@@ -32,7 +32,7 @@ export function createSender(http: HttpClient): RedisNode["send"] {
   };
   return (command, { signal }) =>
     new Promise((resolve, reject) => {
-      signal.throwIfAborted();
+      if (signal.aborted) throw signal.reason;
       const size = `${command}`.length;
       room -= size;
       if (room < 0) {

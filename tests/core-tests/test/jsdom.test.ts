@@ -1,5 +1,9 @@
 import { runInNewContext } from "node:vm";
 import type { RedisNode } from "@redlatch/core";
+import { startServers } from "@redlatch/test-servers";
+import { Redis as Upstash } from "@upstash/redis";
+import { Redis } from "ioredis";
+import { createClient } from "redis";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { compete, KINDS, type Kind, loadCopy } from "./memory/every-kind.ts";
 
@@ -27,6 +31,7 @@ function imitateJsdom(): void {
     onTestFinished(() => void Object.defineProperty(owner, name, property));
   };
   for (const name of MISSING_GLOBALS) remove(globalThis, name);
+  remove(URL, "canParse");
   remove(AbortSignal, "any");
   remove(AbortSignal, "timeout");
   remove(AbortSignal.prototype, "throwIfAborted");
@@ -84,6 +89,43 @@ it("the conformance cases count and decode bytes in jsdom", async () => {
   const { conformanceCases } = await import("@redlatch/testing/conformance");
   const textCase = conformanceCases.find(({ name }) => name.startsWith("passes values on"))!;
   await textCase.run(replyWithBytes(memoryNode()));
+});
+
+it("the adapters load, name their nodes and place keys in jsdom", async () => {
+  const upstash = new Upstash({ url: "https://db.test", token: "token" });
+  imitateJsdom();
+  const { nodeRedisNode } = await import("@redlatch/redis");
+  const { upstashNode } = await import("@redlatch/upstash");
+  const { computeHashSlot } = await import("../../../packages/connection/src/hash-slot.ts");
+  expect(nodeRedisNode(createClient({ url: "redis://127.0.0.1:1" })).name).toBe("127.0.0.1:1");
+  expect(upstashNode(upstash).name).toBe("db.test");
+  expect(computeHashSlot("123456789")).toBe(0x31c3);
+});
+
+it("a process waits for a busy lock through ioredis in jsdom, also with minReplicas", async () => {
+  const pool = await startServers(2);
+  onTestFinished(() => pool.stop());
+  const [primary, replica] = pool.servers;
+  await primary!.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+  await replica!.command("REPLICAOF", "127.0.0.1", String(primary!.port));
+  await expect.poll(() => primary!.command("INFO", "replication")).toContain("state=online");
+  imitateJsdom();
+  const { Redlock } = await loadCopy();
+  const { ioredisNode } = await import("@redlatch/ioredis");
+  const order: string[] = [];
+  const work = async (): Promise<void> => {
+    const client = new Redis(primary!.url);
+    onTestFinished(() => client.disconnect());
+    const redlock = new Redlock([ioredisNode(client, { minReplicas: 1, timeoutMs: 5_000 })]);
+    await redlock.using("a", { ttlMs: 30_000, waitMs: 30_000 }, async () => {
+      order.push("begin");
+      await new Promise((resolve) => setTimeout(resolve, 100));
+      order.push("end");
+    });
+    await redlock.close();
+  };
+  await Promise.all([work(), work()]);
+  expect(order).toEqual(["begin", "end", "begin", "end"]);
 });
 
 it("the replacements wait for a busy lock in jsdom", async () => {

@@ -2,6 +2,7 @@ import type { Command } from "@redlatch/core";
 import type { Master } from "../driver.ts";
 import { notReplicated } from "../errors.ts";
 import { colocate } from "../hash-slot.ts";
+import { randomSuffix } from "../random.ts";
 import { afterThisTick } from "../timer.ts";
 import type { Replication } from "./replication.ts";
 
@@ -16,7 +17,7 @@ export class Acknowledgements {
   readonly #replication: Replication;
   readonly #keyPrefix: string | undefined;
   /** Random, so that the key written before each WAIT is never the key of a lock. */
-  readonly #suffix = crypto.randomUUID();
+  readonly #suffix = randomSuffix();
   /** The WAIT that has been sent, until it is answered. Never rejects. */
   #running: Promise<void> | undefined;
   /** The WAIT that will be sent next. */

@@ -13,6 +13,6 @@ export function describeNotANode(value: unknown): string {
   const [
     ,
     adapter = "an adapter, such as ioredisNode(new Redis(url)), or memoryNode() of @redlatch/testing",
-  ] = ADAPTERS.find(([member]) => member in Object(value)) ?? [];
+  ] = ADAPTERS.find(([member]) => Object(value)[member] !== undefined) ?? [];
   return `${value?.constructor.name ?? value}: use ${adapter}`;
 }

@@ -230,6 +230,11 @@ describe("nodes", () => {
   });
 
   it.each<[what: string, client: object, advice: string]>([
+    [
+      "an ioredis client behind a Proxy",
+      new Proxy({}, { get: (_, name) => Reflect.get({ isCluster: false }, name) }),
+      "ioredisNode(client) of @redlatch/ioredis",
+    ],
     ["an ioredis client", { isCluster: false }, "ioredisNode(client) of @redlatch/ioredis"],
     ["a node-redis client", { isOpen: true }, "nodeRedisNode(client) of @redlatch/redis"],
     ["an Upstash client", { createScript() {} }, "upstashNode(client) of @redlatch/upstash"],
