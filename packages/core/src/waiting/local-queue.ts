@@ -1,7 +1,7 @@
 import type { QueuedLease } from "./held-lock.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
-import { SharedAttempts } from "./shared-attempts.ts";
+import type { AttemptRecord } from "./shared-attempts.ts";
 import type { Succession } from "./streak.ts";
 
 /** Whether a call wants neither a read lock nor one of a semaphore's permits, of which there may be only one. */
@@ -31,12 +31,12 @@ export class LocalQueue {
     }
   }
 
-  /** Lets a call that has entered learn from the attempts of the others, if it wants a permit or a read lock. */
-  shareAttempts(entry: QueueEntry): SharedAttempts | undefined {
+  /** What the calls in the queue of `entry` know of each other's attempts, if it wants a permit or a read lock. */
+  getAttemptRecord(entry: QueueEntry): AttemptRecord | undefined {
     if (isPlainLock(entry)) return undefined;
     const queue = this.#queue(entry.primitive.queues[0] as string, entry);
-    queue.attempts ??= { calls: 0 };
-    return new SharedAttempts(queue.attempts);
+    queue.attempts ??= {};
+    return queue.attempts;
   }
 
   /** Gives a ticket to the calls that wait behind `entry` without one. */

@@ -1,84 +1,70 @@
+import type { Clock } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
-import type { CancellableWait } from "./cancellable-wait.ts";
 import type { CreateRefusal } from "./queue-entry.ts";
 
-/** An attempt that has found nothing free, or no majority. */
-interface Refusal {
-  /** How many calls had begun before it was sent. */
-  readonly begun: number;
-  readonly create: CreateRefusal;
-  /** The time of its call, if that had some left. At its end the call asks again, so the refusal is out of date. */
-  readonly wait: CancellableWait | undefined;
-}
+/** A call relies only on attempts from the last quarter of its wait. An older one may have missed many releases. */
+const RECENT_PART = 0.25;
 
-/** What the calls in one queue know of each other's attempts. */
+/** The same limit for long waits, in milliseconds. Calls that keep timing out cause an attempt this often. */
+const RECENT_MS = 50;
+
+/** What the calls in one queue know of each other's attempts. Times are by the monotonic clock. */
 export interface AttemptRecord {
-  /** How many calls have begun. Two calls can begin at the same time by the clock, but not by this count. */
-  calls: number;
-  /** The latest attempt that has ended, if it was refused. */
-  refusal?: Refusal | undefined;
-  /** The latest attempt of a call whose time was over, and how many calls had begun before it. */
-  lastAttempt?: { readonly begun: number; readonly ended: Promise<void> };
+  /** The latest attempt that has ended, if it has found nothing free, or no majority. */
+  refused?: { readonly sentMs: number; readonly refusal: CreateRefusal } | undefined;
+  /** An attempt in progress of a call whose time is over. It resolves with such a refusal, or with nothing. */
+  last?:
+    | { readonly sentMs: number; readonly outcome: Promise<CreateRefusal | undefined> }
+    | undefined;
 }
 
 /**
- * What a call for a permit or a read lock learns from the attempts of the other calls in its queue. If its time ends
- * there, it accepts the refusal of an attempt that was sent after it began. An earlier one may have missed a release.
+ * One call for a permit or a read lock, as it shares attempts with the other calls in its queue. If its time ends there,
+ * it accepts the refusal of an attempt that another call has just sent, instead of asking again.
  */
 export class SharedAttempts {
   readonly #record: AttemptRecord;
-  /** This call's place in the count `calls`, from 1. */
-  readonly #number: number;
-  /** While this call attempts: how many calls had begun before it did. */
-  #begun: number | undefined;
-  #endLastAttempt: (() => void) | undefined;
+  readonly #clock: Clock;
+  readonly #startMs: number;
+  /** When its attempt was sent, while that is in progress. */
+  #sentMs: number | undefined;
+  #endLastAttempt: ((refusal: CreateRefusal | undefined) => void) | undefined;
 
-  constructor(record: AttemptRecord) {
+  constructor(record: AttemptRecord, clock: Clock) {
     this.#record = record;
-    this.#number = ++record.calls;
+    this.#clock = clock;
+    this.#startMs = clock.monotonicMs();
   }
 
-  /** The refusal that this call may accept. */
-  get refusal(): CreateRefusal | undefined {
-    const { refusal } = this.#record;
-    if (!refusal || refusal.wait?.leftMs() === 0) return undefined;
-    return this.#number <= refusal.begun ? refusal.create : undefined;
-  }
-
-  /** The end of another call's last attempt, if this call may accept a refusal of that. */
-  get lastAttempt(): Promise<void> | undefined {
-    const { lastAttempt } = this.#record;
-    const isAttempting = this.#begun !== undefined;
-    return lastAttempt && this.#number <= lastAttempt.begun && !isAttempting
-      ? lastAttempt.ended
-      : undefined;
+  /** Resolves with the refusal that this call may accept now that its time is over, if there is one. */
+  async findRefusal(): Promise<CreateRefusal | undefined> {
+    const { last, refused } = this.#record;
+    const nowMs = this.#clock.monotonicMs();
+    const sinceMs = nowMs - Math.min(RECENT_MS, RECENT_PART * (nowMs - this.#startMs));
+    const isAttempting = this.#sentMs !== undefined;
+    if (last && last.sentMs > sinceMs && !isAttempting) return last.outcome;
+    return refused && refused.sentMs > sinceMs ? refused.refusal : undefined;
   }
 
   /** Notes that the call attempts. If it goes on to ask for further permits, that is still the same attempt. */
-  noteAttempt(isLast: boolean): void {
-    this.#begun ??= this.#record.calls;
+  begin(isLast: boolean): void {
+    this.#sentMs ??= this.#clock.monotonicMs();
     if (!isLast || this.#endLastAttempt) return;
-    const [ended, end] = createDeferred<void>();
-    this.#record.lastAttempt = { begun: this.#begun, ended };
-    this.#endLastAttempt = end;
+    const [outcome, resolve] = createDeferred<CreateRefusal | undefined>();
+    const last = { sentMs: this.#sentMs, outcome };
+    this.#record.last = last;
+    this.#endLastAttempt = (refusal) => {
+      if (this.#record.last === last) this.#record.last = undefined;
+      resolve(refusal);
+    };
   }
 
-  /** Notes that the attempt was refused, and that those of other calls would have been, too. */
-  noteRefusal(create: CreateRefusal, wait: CancellableWait): void {
-    const begun = this.#begun ?? 0;
-    this.#record.refusal = { begun, create, wait: wait.leftMs() > 0 ? wait : undefined };
-    this.end();
-  }
-
-  /** Notes that the attempt has found something free, whether it has won or not. */
-  noteFree(): void {
-    this.#record.refusal = undefined;
-    this.end();
-  }
-
-  /** Lets the calls go on that wait for this call's attempt. */
-  end(): void {
-    this.#begun = undefined;
-    this.#endLastAttempt?.();
+  /** Notes the end of its attempt, if it has one. Pass the refusal if other calls would have been refused, too. */
+  end(refusal?: CreateRefusal): void {
+    const sentMs = this.#sentMs;
+    if (sentMs === undefined) return;
+    this.#sentMs = undefined;
+    this.#record.refused = refusal && { sentMs, refusal };
+    this.#endLastAttempt?.(refusal);
   }
 }

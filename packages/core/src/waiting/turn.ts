@@ -10,7 +10,7 @@ import type { HeldLock, QueuedLease } from "./held-lock.ts";
 import type { LocalQueue } from "./local-queue.ts";
 import type { Place } from "./place.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
-import type { SharedAttempts } from "./shared-attempts.ts";
+import { SharedAttempts } from "./shared-attempts.ts";
 import {
   beginStreak,
   canReuseKeys,
@@ -63,7 +63,8 @@ export class Turn {
   /** Joins the local queue. */
   request(): void {
     this.queue.enter(this.entry);
-    this.#shared = this.queue.shareAttempts(this.entry);
+    const record = this.queue.getAttemptRecord(this.entry);
+    this.#shared = record && new SharedAttempts(record, this.#nodeGroup.clock);
   }
 
   /** Begins the turn, unless another call of this process comes first. Returns whether the call may attempt. */
@@ -132,9 +133,8 @@ export class Turn {
    *
    * @param isConclusive - Whether the attempts of other calls would have failed, too.
    */
-  noteFailure(createRefusal: CreateRefusal, isConclusive: boolean, wait: CancellableWait): boolean {
-    if (isConclusive) this.#shared?.noteRefusal(createRefusal, wait);
-    else this.#shared?.noteFree();
+  noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
+    this.#shared?.end(isConclusive ? createRefusal : undefined);
     return this.queue.fail(this.entry, createRefusal);
   }
 
@@ -165,7 +165,7 @@ export class Turn {
   /** Notes that the call has a lease. */
   hold(lease: QueuedLease): void {
     const place = this.#place;
-    this.#shared?.noteFree();
+    this.#shared?.end();
     this.#streak ??= this.#beginStreak();
     // The readers that have waited behind this one's ticket pass the line with it.
     const leadsReaders = this.primitive.capacity === Infinity && place?.hasWaited;
@@ -215,16 +215,15 @@ export class Turn {
   /** Lets the call attempt, unless another one comes first. Returns that one. */
   #begin(isLast: boolean): QueueEntry | undefined {
     const predecessor = this.queue.begin(this.entry, isLast);
-    if (!predecessor) this.#shared?.noteAttempt(isLast);
+    if (!predecessor) this.#shared?.begin(isLast);
     return predecessor;
   }
 
   /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */
   async #throwIfRefused(shared: SharedAttempts, wait: CancellableWait): Promise<void> {
     this.queue.park(this.entry, undefined);
-    // An attempt in progress may find that permits have become free since the last refusal.
-    if (shared.lastAttempt) await wait.race(shared.lastAttempt);
-    if (shared.refusal) throw shared.refusal(this.primitive.resources);
+    const refusal = await wait.race(shared.findRefusal());
+    if (refusal) throw refusal(this.primitive.resources);
   }
 
   #beginStreak(): Streak {

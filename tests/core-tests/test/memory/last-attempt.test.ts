@@ -106,15 +106,23 @@ it.each([
   await end();
 });
 
-it("a call that gives up on a full semaphore does not ask if an attempt since it began has found all permits held", async () => {
+it("calls that keep giving up on a full semaphore cost about one attempt in 50 ms", async () => {
   const { setup, semaphore, end } = await waitForFullSemaphore(3, 100);
   const sent = setup.sent().length;
   const giveUp = (waitMs: number) => semaphore.acquire({ waitMs }).catch(() => {});
-  await setup.run(
-    Promise.all(Array.from({ length: 20 }, (_, index) => giveUp(3_000 + 30 * index))),
-  );
-  // These are the visits of the first waiter.
-  expect(setup.sent().length - sent).toBeLessThan(5);
+  await setup.run(Promise.all(Array.from({ length: 500 }, (_, index) => giveUp(1_000 + index))));
+  expect(setup.sent().length - sent).toBeLessThan(15);
+  await end();
+});
+
+it("a call gets a permit that was released after the first waiter of its process last asked during the call", async () => {
+  const { setup, semaphore, others, end } = await waitForFullSemaphore(3, 5_000);
+  const sent = setup.sent().length;
+  const call = semaphore.acquire({ waitMs: 1_800 });
+  await setup.clock.advance(1_600);
+  expect(setup.sent().length).toBeGreaterThan(sent);
+  await releaseAll(setup, others);
+  await setup.release(await setup.run(call));
   await end();
 });
 
