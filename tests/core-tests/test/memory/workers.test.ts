@@ -278,13 +278,14 @@ describe.each([30, 400, 900])("with a third database %i ms away", (farMs) => {
   }
 
   it.each([50, 5_000])(
-    "a warm Worker sends only hashes, with a request every %i ms",
+    "a warm Worker sends hardly any text, with a request every %i ms",
     async (gapMs) => {
       const worker = new WorkerSetup([10, 20, farMs]);
       await serveRequests(worker, 30, gapMs);
       expect(countTexts(worker)).toBeGreaterThan(0);
       await serveRequests(worker, 30, gapMs);
-      expect(countTexts(worker)).toBe(0);
+      // At most the release's, every 10 seconds, and to the third database.
+      expect(countTexts(worker)).toBeLessThanOrEqual(Math.ceil((30 * gapMs) / 10_000));
     },
   );
 
@@ -305,6 +306,21 @@ describe.each([30, 400, 900])("with a third database %i ms away", (farMs) => {
     await worker.clock.advance(2_000);
     expect(database.memory.dump()["lock:b"]).toBeUndefined();
   });
+});
+
+it("a Worker sends a distant database the text of the release again if the first one has not arrived", async () => {
+  const worker = new WorkerSetup([10, 20, 400]);
+  const database = worker.database(2);
+  for (let request = 0; request < 20; request++) {
+    const lease = await worker.run(worker.redlock().acquire(`job-${request}`));
+    await worker.clock.advance(1_000);
+    // The request ends before the release is answered.
+    database.state = request === 0 ? "hangs" : "mute";
+    await worker.run(lease.release());
+    await worker.clock.advance(1_000);
+    database.state = "up";
+  }
+  expect(Object.keys(database.memory.dump())).not.toContain("lock:job-19");
 });
 
 it("locks that a Worker takes together share their requests and the text of their scripts", async () => {
