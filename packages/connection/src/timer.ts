@@ -1,3 +1,5 @@
+import { startTimer } from "../../core/src/runtime/clock.ts";
+
 declare const process: { nextTick(call: () => void): void };
 
 // Read once, because fake timers that replace it later would delay commands.
@@ -7,12 +9,8 @@ export const nextTick: (call: () => void) => void = process.nextTick.bind(proces
 export const afterThisTick = (): Promise<void> => new Promise(nextTick);
 
 /** Calls back after `ms`, without keeping the process alive. Returns a function that cancels the call. */
-export function after(ms: number, callback: () => void): () => void {
-  const timer = setTimeout(callback, ms);
-  // Not every runtime's timers have it.
-  (timer as { unref?(): void }).unref?.();
-  return () => clearTimeout(timer);
-}
+export const after = (ms: number, callback: () => void): (() => void) =>
+  startTimer(ms, callback, true);
 
 /** Returns a function that reads the milliseconds since now. Only the wall clock counts while a machine is suspended. */
 export function startStopwatch(): () => number {

@@ -29,26 +29,30 @@ export const WATCH_STEP_MS = 1_000;
 export const systemClock: Clock = {
   monotonicMs: () => performance.now(),
   wallMs: () => Date.now(),
-  after(delayMs, callback, background = false) {
-    if (delayMs > WATCH_STEP_MS) return afterSteps(delayMs, callback, background);
-    const timer: unknown = setTimeout(callback, delayMs);
-    if (background) unref(timer);
-    return () => clearTimeout(timer as number);
-  },
+  after: startTimer,
 };
 
+/** `after` of the system's clock. */
+export function startTimer(delayMs: number, callback: () => void, background = false): () => void {
+  if (delayMs > WATCH_STEP_MS) return startSteps(delayMs, callback, background);
+  const timer: unknown = setTimeout(callback, delayMs);
+  if (background) unref(timer);
+  return () => clearTimeout(timer as number);
+}
+
 /** Waits with one short timer after another. */
-function afterSteps(delayMs: number, callback: () => void, background: boolean): () => void {
-  const dueMs = systemClock.monotonicMs() + delayMs;
+function startSteps(delayMs: number, callback: () => void, background: boolean): () => void {
+  const dueMs = performance.now() + delayMs;
   let leftMs = delayMs;
   const startNextStep = (): void => {
     // A step ends late if the process is busy or frozen. Under some fake timers, the clock shows no step at all.
-    leftMs = Math.max(0, Math.min(leftMs - WATCH_STEP_MS, dueMs - systemClock.monotonicMs()));
-    const isLast = leftMs <= WATCH_STEP_MS;
-    const stepMs = isLast ? leftMs : WATCH_STEP_MS;
-    cancel = systemClock.after(stepMs, isLast ? callback : startNextStep, background);
+    leftMs = Math.max(0, Math.min(leftMs - WATCH_STEP_MS, dueMs - performance.now()));
+    cancel =
+      leftMs > WATCH_STEP_MS
+        ? startTimer(WATCH_STEP_MS, startNextStep, background)
+        : startTimer(leftMs, callback, background);
   };
-  let cancel = systemClock.after(WATCH_STEP_MS, startNextStep, background);
+  let cancel = startTimer(WATCH_STEP_MS, startNextStep, background);
   return () => cancel();
 }
 

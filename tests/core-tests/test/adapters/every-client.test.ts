@@ -144,6 +144,19 @@ describe("the idle connection for subscriptions", () => {
     await expect.poll(() => listIds(server), { ...QUICKLY, timeout: 15_000 }).not.toContain(id);
   });
 
+  it("a test that runs its pending fake timers after a wait does not jump to the end of the idle time", async (test) => {
+    const { node, server } = await openNode(kind, test);
+    await untilUnsubscribed(server);
+    await waitOnce(node, server, () =>
+      vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }),
+    );
+    const startMs = Date.now();
+    vi.runOnlyPendingTimers();
+    const jumpMs = Date.now() - startMs;
+    vi.useRealTimers();
+    expect(jumpMs).toBeLessThan(3_000);
+  });
+
   it.for([
     ["monotonic", performance],
     ["wall", Date],
