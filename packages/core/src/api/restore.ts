@@ -71,7 +71,10 @@ export async function restore(
       // Only the message depends on the other machine's clock.
       const isEarly =
         majority === "no" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
-      throw new LeaseLostError(resources, isEarly ? withUsualCauses(why) : why, votes);
+      const earlyWhy = withUsualCauses(
+        `${why}. Either it was restored and released before, or its keys are gone`,
+      );
+      throw new LeaseLostError(resources, isEarly ? earlyWhy : why, votes);
     }
     const heldSince = localHeldSince(handle, start, leftMs);
     const lock = { token, owner, claim, deadline, heldSince };

@@ -218,7 +218,14 @@ export class MemoryNode implements RedisNode {
   }
 }
 
-let unnamed = 0;
+/** The count is global, because a process may have several copies of this package. */
+const UNNAMED = Symbol.for("redlatch.testing.unnamed");
+
+function createName(): string {
+  const count = (Reflect.get(globalThis, UNNAMED) ?? 0) + 1;
+  Reflect.set(globalThis, UNNAMED, count);
+  return `memory-${count}`;
+}
 
 /**
  * Creates a Redis 7 inside the process, for tests, simulations and demos. It has the commands and scripts that the core
@@ -238,7 +245,7 @@ let unnamed = 0;
  * ```
  */
 export function memoryNode(options: MemoryNodeOptions = {}): MemoryNode {
-  const { name = `memory-${++unnamed}`, clock = systemWallClock } = options;
+  const { name = createName(), clock = systemWallClock } = options;
   if (typeof name !== "string" || !name) {
     throw new TypeError(`a node's name must be a non-empty string, got ${String(name)}`);
   }

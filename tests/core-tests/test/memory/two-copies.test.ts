@@ -84,3 +84,11 @@ it("a candidate stops if the reason of its abort is a ResourceHeldError", async 
   await deployment.run(new second.Election(redlock, "a").run(() => {}, { signal }));
   expect(refusals).toBe(1);
 });
+
+it("memory nodes from two copies have different names", async () => {
+  const createName = async (): Promise<string> => {
+    vi.resetModules();
+    return (await import("@redlatch/testing")).memoryNode().name;
+  };
+  expect(await createName()).not.toBe(await createName());
+});
