@@ -38,6 +38,7 @@ What ordinary workloads cost. Commands, bytes and messages are per call, and the
 const USAGE = `Usage: pnpm workloads [options]
 
 Measures the workloads, and fails if a figure is more than a fifth worse than recorded.
+With another seed or a release, it only shows the differences.
 
   --only TEXT      measures only the rows whose name contains TEXT
   --seed N         varies delays and jitter, which shows how much of a difference is chance
@@ -71,6 +72,8 @@ export async function main(args: string[]): Promise<number> {
     writeFileSync(RECORD, `${HEAD}\n${formatTable(table)}\n`);
     return 0;
   }
+  // The record is that of this checkout and the first seed.
+  if (options.release || options.seed !== 1) return 0;
   const worse = findWorseRows(table, recorded);
   if (worse.size === 0) return 0;
   console.error("\nThese rows are new, or more than a fifth worse than recorded:\n");

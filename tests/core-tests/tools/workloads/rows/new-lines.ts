@@ -35,6 +35,16 @@ export const NEW_LINES: readonly Workload[] = [
     },
   },
   {
+    name: "the second hold of 12 takes 2 s, and later ones 20 ms",
+    clients: ["pollers"],
+    roundTripsMs: [1],
+    run(world) {
+      const tasks = times(12, () => plainLock(world.start()));
+      const holdsMs = [300, 2_000];
+      return burst(world, tasks, 12, () => holdsMs.shift() ?? 20);
+    },
+  },
+  {
     name: "100 processes come at once and hold for 10 ms",
     clients: ["subscribers"],
     roundTripsMs: [1],

@@ -1,4 +1,14 @@
-import { around, arrivals, loop, occupy, permit, plainLock, reader, times } from "../loads.ts";
+import {
+  around,
+  arrivals,
+  burst,
+  loop,
+  occupy,
+  permit,
+  plainLock,
+  reader,
+  times,
+} from "../loads.ts";
 import type { Lock, Workload, World } from "../world.ts";
 
 const clients = ["subscribers", "pollers"] as const;
@@ -30,6 +40,17 @@ export const OVERLOAD: readonly Workload[] = [
       const holder = permit(world, world.start(), 50);
       await occupy(world, Array(50).fill(holder), 1_000);
       await flood(world, permit(world, world.start(), 50, SHORT_WAIT));
+    },
+  },
+  {
+    name: "calls wait 900 ms behind a patient one, until all 20 permits are released",
+    clients: ["pollers"],
+    roundTripsMs: [1],
+    async run(world) {
+      await occupy(world, Array(20).fill(permit(world, world.start(), 20)), 3_000);
+      const redlock = world.start();
+      const impatient = permit(world, redlock, 20, { waitMs: 900 });
+      await burst(world, [permit(world, redlock, 20), ...Array(200).fill(impatient)], 20);
     },
   },
   {
