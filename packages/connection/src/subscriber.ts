@@ -80,7 +80,7 @@ export class Subscriber {
     this.open();
   }
 
-  /** Tries the open connection, and then a new one. That has no time limit, so that a slow server can answer at all. */
+  /** Tries the open connection, and then a new one. There SUBSCRIBE has no time limit, so that a slow server can answer. */
   async #subscribe(channel: string): Promise<void> {
     const client = this.#client;
     const earlier = this.#current;

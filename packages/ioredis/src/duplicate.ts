@@ -5,7 +5,7 @@ const WITHOUT_DEFINITIONS = { scripts: undefined, himportFieldsets: undefined } 
 
 /**
  * Options for locks, which override those of the user's client. All of them are documented by ioredis.
- * test/options.test.ts lists every option, including those that are inherited.
+ * test/option-table.ts lists every option, including those that are inherited.
  */
 const SETTINGS = {
   // Commands in flight when the connection is lost are rejected at once and never sent again.

@@ -1,7 +1,7 @@
 import { type Connection, type ConnectionEvents, hidePassword } from "@redlatch/connection";
 import type { Client } from "./client.ts";
 
-/** Options for locks, which override those of the user's client. test/options.test.ts lists every option. */
+/** Options for locks, which override those of the user's client. test/option-table.ts lists every option. */
 const SETTINGS = {
   // If the connection is lost, all its commands are rejected at once and never sent again.
   disableOfflineQueue: true,

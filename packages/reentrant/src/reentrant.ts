@@ -31,7 +31,7 @@ type Arguments = [Work<unknown>, UsingOptions?] | [UsingOptions, Work<unknown>];
 /** The core has these methods for its own packages, and does not publish their types. */
 interface Internals {
   /** Returns the same object through every Proxy. Older versions of the core do not have it. */
-  "~state"?(): Host;
+  "~state"?(): object;
   "~resolve"(options: UsingOptions): WaitOptions & UsingOptions;
 }
 
@@ -72,7 +72,7 @@ export function reentrant<Fencing extends boolean>(
   if (typeof Object(redlock)["~open"] !== "function")
     throw new TypeError(`reentrant takes a Redlock, got ${typeof redlock}`);
   const core = redlock as Redlock<Fencing> & Internals;
-  const host = core["~state"]?.() ?? (core as Host);
+  const host = (core["~state"]?.() ?? core) as Host;
   const instance = host["~reentrant"] ?? new Reentrant();
   host["~reentrant"] = instance;
   return {

@@ -27,7 +27,7 @@ export const SUSPECTED: Error = new Error("suspected: its last commands have tim
 /** The cause of the `failed` vote of a node whose command a Worker has cancelled. It says nothing about the node. */
 export const CANCELLED: Error = new Error("cancelled: its answer was no longer needed");
 
-/** Whether a cause is one of these two. It may come from another copy of the package, which has its own constants. */
+/** Whether a cause is SUSPECTED or CANCELLED. It may come from another copy of the package, which has its own. */
 const isSkipped = ({ message }: Error): boolean =>
   message === SUSPECTED.message || message === CANCELLED.message;
 

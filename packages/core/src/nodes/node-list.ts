@@ -17,7 +17,7 @@ const INCOMPLETE_FOR_MS = 1_000;
 /** The share of the timeout for which a call waits for the other nodes, once a majority has a list. */
 const STRAGGLER_SHARE = 0.2;
 
-/** A process prints each mismatch once, however many Redlocks it creates. */
+/** Each mismatch is printed once, however many Redlocks this copy of the package creates. */
 const printed = new Set<string>();
 
 /** Compares the nodes of this client with those of earlier clients. Each call compares again until a majority has answered. */

@@ -291,7 +291,8 @@ local function acquireInLine(visit, acquire, permits)
   end
 
   -- 5. Otherwise the caller stands in the line until its next visit. If the lock is free, it calls the first waiter.
-  --    A call wakes all waiters of a process. So a process calls only earlier ones, or they would keep waking each other.
+  --    A call wakes all waiters of a process, so the caller calls only those that stand before its whole process.
+  --    Otherwise waiters could keep waking each other.
   local delayMs = planNextVisit(line, isLeftToOthers)
   if isLeftToOthers then callNext(line, visit.channel, countBeforeOwnProcess(line), false) end
   standInLine(line, delayMs, visit.slackMs)
