@@ -12,10 +12,7 @@ const ELECTIONS = ["election", "counter election"] as const;
 function withLongSlack(node: RedisNode): RedisNode {
   const send = node.send.bind(node);
   node.send = ([name, ...args], options) =>
-    send(
-      [name, ...args.map((arg, at) => (/^(take|undo)$/.test(args[at - 1] ?? "") ? "3000" : arg))],
-      options,
-    );
+    send([name, ...args.map((arg, at) => (args[at - 1] === "slack" ? "3000" : arg))], options);
   return node;
 }
 
