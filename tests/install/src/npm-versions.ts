@@ -10,12 +10,11 @@ const NODE_PACKAGE =
 /** What each major version needs. npm 12 does not support Node 20, so the workspace cannot depend on it. */
 const PACKAGES = {
   10: { npm: "10.9.11" },
-  11: { npm: "11.21.3" },
   12: { npm: "12.2.3", [NODE_PACKAGE]: "24.22.3" },
 };
 
 /** Installs a private copy of npm, and returns the variables with which `npm` is that copy. */
-export async function installNpm(major: 10 | 11 | 12): Promise<{ PATH: string }> {
+export async function installNpm(major: 10 | 12): Promise<{ PATH: string }> {
   const folder = join(repository, ".cache", `npm-${major}`);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "package.json"), JSON.stringify({ dependencies: PACKAGES[major] }));

@@ -68,20 +68,18 @@ async function expectInstalled(project: string): Promise<void> {
   expect(await run(project, "node_modules/.bin/redlatch", ["--version"])).toBe(`${version}\n`);
 }
 
-it.each([10, 11, 12] as const)(
-  "the README's command installs from git with npm %i",
-  async (major) => {
-    const env = await installNpm(major);
-    const project = createProject();
-    expect(await run(project, "npm", ["--version"], env)).toMatch(new RegExp(`^${major}\\.`));
-    const [command] = /(?<=^npm )install .*git\+file:.*/m.exec(readme)!;
-    const args = command.split(" ").map((word) => word.replace("/path/to/redlatch", clone));
-    await run(project, "npm", args, env);
-    await expectInstalled(project);
-    // Here the types were built without the workspace.
-    if (major === 12) expect(findTypeErrors([join(project, "typescript.mts")])).toEqual([]);
-  },
-);
+// The oldest and the newest. Each of these installations takes most of a minute.
+it.each([10, 12] as const)("the README's command installs from git with npm %i", async (major) => {
+  const env = await installNpm(major);
+  const project = createProject();
+  expect(await run(project, "npm", ["--version"], env)).toMatch(new RegExp(`^${major}\\.`));
+  const [command] = /(?<=^npm )install .*git\+file:.*/m.exec(readme)!;
+  const args = command.split(" ").map((word) => word.replace("/path/to/redlatch", clone));
+  await run(project, "npm", args, env);
+  await expectInstalled(project);
+  // Here the types were built without the workspace.
+  if (major === 12) expect(findTypeErrors([join(project, "typescript.mts")])).toEqual([]);
+});
 
 it.each(["pnpm", "yarn"] as const)("%s installs from git", async (name) => {
   const project = createProject();

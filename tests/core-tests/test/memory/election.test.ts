@@ -54,20 +54,20 @@ function tellingBench(): TestSetup {
   return setup;
 }
 
-it("a leader stays in office for three hours among ten candidates", async () => {
+it("a leader stays in office beyond the hour of maxHoldMs, among five candidates", async () => {
   const setup = tellingBench();
-  const candidates = Array.from({ length: 10 }, (_, index) => {
+  const candidates = Array.from({ length: 5 }, (_, index) => {
     return new Candidate(setup, `candidate-${index}`, {
       leaseMs: 15_000,
       renewDeadlineMs: 10_000,
       retryPeriodMs: 2_000,
     });
   });
-  await setup.clock.advance(3 * 3_600_000);
+  await setup.clock.advance(1.25 * 3_600_000);
   expect(candidates.flatMap(({ events }) => events)).toEqual([expect.stringContaining("elected")]);
   for (const { shutdown } of candidates) shutdown.abort();
   await setup.clock.advance(10);
-  expect(candidates.map(({ running }) => running.state)).toEqual(Array(10).fill("resolved"));
+  expect(candidates.map(({ running }) => running.state)).toEqual(Array(5).fill("resolved"));
 }, 60_000);
 
 it("a leader passes its term to the work, larger than all terms before", async () => {

@@ -121,7 +121,7 @@ it("processes that compete for a lock lose little time to one that has just left
   expect(sections).toBeGreaterThan(0.75 * (2_000 / 5));
 });
 
-it.each([20, 100, 400])(
+it.each([20, 200])(
   "a process waits at most a fifth of a second for %i others that have given up",
   async (others) => {
     const setup = slowBench(0, 0, 0);

@@ -33,16 +33,19 @@ function launch(version: Version, line: string, script?: string, variables = {})
 
 const run = (...args: Parameters<typeof launch>) => launch(...args).ended;
 
+/** Each release is compared with the same help texts of this version. */
+const currentHelp = new Map<string, ReturnType<typeof run>>();
+
 it.each(RELEASES)("every command and flag of %s still exists", async (release) => {
   const { stdout } = await run(release, "--help");
   const commands = stdout.split("Commands:")[1]!.match(/(?<=^ {2})(?!help)\w+/gm)!;
   expect(commands).toContain("demo");
   for (const line of ["--help", ...commands.map((command) => `${command} --help`)]) {
-    const listFlags = async (version: Version) => {
-      const help = await run(version, line);
-      return help.stdout.match(/(?<=^ {2}(-\w, )?)--?[\w-]+/gm) ?? [];
-    };
-    const [released, current] = await Promise.all([listFlags(release), listFlags("current")]);
+    if (!currentHelp.has(line)) currentHelp.set(line, run("current", line));
+    const helps = await Promise.all([run(release, line), currentHelp.get(line)!]);
+    const [released = [], current = []] = helps.map(
+      (help) => help.stdout.match(/(?<=^ {2}(-\w, )?)--?[\w-]+/gm) ?? [],
+    );
     expect(released).toContain("--help");
     expect(current, line).toEqual(expect.arrayContaining(released));
   }

@@ -114,6 +114,7 @@ describe("a section that counts outside of itself", () => {
     let writes = 0;
     return {
       seed,
+      acquisitions: 8,
       traits: { resources: ["counter"] },
       faults: { count: 8, weights: { network: 3, pause: 4, hang: 2, partition: 2 } },
       section: async (holding, client) => {

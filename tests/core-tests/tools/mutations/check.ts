@@ -45,11 +45,12 @@ export async function startCheck(
 ): Promise<Check> {
   const programs = await buildPrograms(sources, mutations);
   const pool = new WorkerPool(programs.worker);
+  const runAsItIs = shareRuns(pool);
   const findings = mutations.map(async (mutation, index): Promise<Finding> => {
     const first = recorded.get(mutation.name) ?? Infinity;
     const jobs = [...(first <= most ? [[first]] : []), ...splitIntoJobs(most)];
     try {
-      return { mutation, ...(await hunt(pool, programs.cores[index], mutation, jobs)) };
+      return { mutation, ...(await hunt(pool, runAsItIs, programs.cores[index], mutation, jobs)) };
     } catch (cause) {
       throw new Error(`without ${mutation.name} the simulation fails: ${cause}`, { cause });
     }
@@ -66,12 +67,29 @@ export async function startCheck(
   };
 }
 
+/** Simulates the unchanged core with one seed, in the world of a mutation. */
+type RunAsItIs = (seed: number, mutation: Mutation) => Promise<Outcome>;
+
+/** Most mutations are found by the same few seeds, so each of these runs only once. */
+function shareRuns(pool: WorkerPool): RunAsItIs {
+  const runs = new Map<string, Promise<Outcome>>();
+  return (seed, { world, conditions }) => {
+    const job = { ...AS_IT_IS, seeds: [seed], world, conditions };
+    const name = JSON.stringify(job);
+    const run = runs.get(name) ?? pool.run(job);
+    runs.set(name, run);
+    return run;
+  };
+}
+
 async function hunt(
   pool: WorkerPool,
+  runAsItIs: RunAsItIs,
   core: string | undefined,
-  { violates: invariants, world, conditions }: Mutation,
+  mutation: Mutation,
   jobs: number[][],
 ): Promise<Omit<Finding, "mutation">> {
+  const { violates: invariants, world, conditions } = mutation;
   let falseAlarm: Kill | undefined;
   let tried = 0;
   for (let seeds = jobs.shift(); seeds; seeds = jobs.shift()) {
@@ -82,7 +100,7 @@ async function hunt(
     }
     const place = seeds.indexOf(kill.seed);
     tried += place + 1;
-    const asItIs = await pool.run({ ...AS_IT_IS, seeds: [kill.seed], world, conditions });
+    const asItIs = await runAsItIs(kill.seed, mutation);
     if (!asItIs.kill) return { kill, seeds: tried, falseAlarm };
     falseAlarm ??= asItIs.kill;
     jobs.unshift(seeds.slice(place + 1));

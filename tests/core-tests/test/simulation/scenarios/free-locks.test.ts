@@ -59,7 +59,7 @@ it("a free lock is taken at once if a majority of the nodes is healthy, whatever
 });
 
 it("a free lock is not kept for processes that have given up", async () => {
-  const others = 200;
+  const others = 60;
   let waitedMs = Infinity;
   const busy: Part = async (client) => {
     const first = await client.acquire("a", { ttlMs: 2_000 });

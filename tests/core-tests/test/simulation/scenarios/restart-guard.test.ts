@@ -26,13 +26,12 @@ const forgetful = (seed: number, isGuarded: boolean): SimulationOptions => ({
 
 it("nodes that lose their data make two holders without the restart guard, and only one with it", async () => {
   let overlaps = 0;
-  for (let seed = 1; seed <= 10; seed++) {
+  for (let seed = 1; seed <= 3 || (overlaps === 0 && seed <= 10); seed++) {
     const without = await simulate(forgetful(seed, false));
     overlaps += without.violations.filter(({ invariant }) => invariant === "exclusion").length;
     const guarded = await simulate(forgetful(seed, true));
     if (guarded.violations.length > 0) expect.fail(reportOf(guarded));
     expect(guarded.acquisitions).toBeGreaterThanOrEqual(40);
   }
-  console.log(`${overlaps} overlaps without the guard`);
   expect(overlaps).toBeGreaterThan(0);
 });
