@@ -55,7 +55,7 @@ export const LOSING: readonly Mutation[] = [
     violates: ["deadline"],
     where: "WATCH_STEP_MS",
     anchor: "const $watchStepMs = 1_000;",
-    replacement: "const $watchStepMs = Infinity;",
+    replacement: "const $watchStepMs = 2 ** 31 - 1;",
   },
   {
     // The signal aborts at once when an extension finds that the lease is lost.
