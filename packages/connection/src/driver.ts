@@ -10,10 +10,14 @@ export interface UserClient {
   readonly keyPrefix?: string | undefined;
   /** Whether the client's options contain credentials. */
   readonly hasCredentials: boolean;
-  /** Whether a `Connection` leads to several masters. */
-  readonly isCluster: boolean;
+  /** Whether a `Connection` may lead to several masters. */
+  readonly hasSeveralMasters: boolean;
+  /** Whether the servers belong to a Cluster. Its failover moves slots to another address, which the driver finds. */
+  readonly isInCluster: boolean;
   /** False once the user has closed the client, or it has stopped reconnecting. */
   readonly isOpen: boolean;
+  /** What the user can do while it is not open. By default, call `client.connect()`. */
+  readonly adviceIfClosed?: string;
   /** Whether `send` would reach a master at once. */
   readonly isReady: boolean;
   /** Warns if the client has left `database`. Called before each command on an open connection. */
@@ -25,11 +29,15 @@ export interface UserClient {
 }
 
 /** What it takes to open connections of our own. */
-export type Connector = Pick<UserClient, "name" | "hasCredentials" | "isOpen" | "connect">;
+export type Connector = Pick<
+  UserClient,
+  "name" | "hasCredentials" | "isOpen" | "adviceIfClosed" | "connect"
+>;
 
 /** Where commands go. */
 export interface Master {
-  send(command: Command): Promise<unknown>;
+  /** @param key - The first key of the command. */
+  send(command: Command, key: string): Promise<unknown>;
 }
 
 /** One connection. It never reconnects, never repeats a command, and does not keep the process alive. */

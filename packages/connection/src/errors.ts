@@ -39,12 +39,13 @@ export const connectionLost = (name: string, cause: unknown): Error =>
 /** The error of a command that found no connection. Its code tells the core that there is nothing to undo. */
 export function notSent(
   name: string,
-  { isOpen }: Pick<Connector, "isOpen">,
+  client: Pick<Connector, "isOpen" | "adviceIfClosed">,
   cause: unknown,
 ): Error {
+  const { isOpen, adviceIfClosed = "call client.connect() first" } = client;
   const reason = isOpen
     ? describeAttempt(cause)
-    : `${describe(cause ?? "closed")}, call client.connect() first`;
+    : `${describe(cause ?? "closed")}, ${adviceIfClosed}`;
   const error = new Error(`not connected to ${name}: ${reason}`, { cause });
   return Object.assign(error, { code: "NOT_SENT" });
 }
@@ -53,9 +54,22 @@ export function notSent(
 export const notReplicated = (message: string, options?: ErrorOptions): Error =>
   Object.assign(new Error(message, options), { hasRun: true });
 
+/* Valkey GLIDE replaces the codes of errors with names of its own, so these look for the text behind a code. */
+
 /** Whether a replica has refused a command, before that could change anything. */
 export const isReplica = (error: unknown): boolean =>
-  /READONLY You can't write|MASTERDOWN /.test(describe(error));
+  /You can't write against|MASTERDOWN |Link with MASTER is down/.test(describe(error));
+
+/**
+ * Whether the server cannot store locks at the moment. It may be an old primary, or the only one and about to recover.
+ * Unless the error says `hasRun`, the command has changed nothing.
+ */
+export const cannotStore = (error: unknown): boolean =>
+  Object(error).hasRun === true ||
+  /^LOADING |is loading the dataset|Not enough good replicas/.test(describe(error));
+
+/** Whether the driver has given up waiting for an answer. */
+export const isTimeout = (error: unknown): boolean => /timed? ?out\b/i.test(describe(error));
 
 /** Whether the server has turned a duplicate away for a reason that need not apply to the user's own connection. */
 export function isDenial(cause: unknown, { hasCredentials }: Connector): boolean {

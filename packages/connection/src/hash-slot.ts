@@ -1,5 +1,4 @@
-// Both drivers need it, too. Jest's jsdom has it, but no TextEncoder.
-declare const Buffer: { from(text: string): Uint8Array };
+import { encodeUtf8 } from "../../core/src/runtime/utf8.ts";
 
 /** Numbers of this length reach every slot. */
 const SUFFIX_DIGITS = 6;
@@ -13,7 +12,7 @@ const hashedPart = (key: string): string => /^[^{]*\{([^}]+)\}/.exec(key)?.[1] ?
 /** Computes the slot of a key in a Redis Cluster, by CRC16 (XMODEM). */
 export function computeHashSlot(key: string): number {
   let crc = 0;
-  for (const byte of Buffer.from(hashedPart(key))) {
+  for (const byte of encodeUtf8(hashedPart(key))) {
     crc ^= byte << 8;
     for (let bit = 0; bit < 8; bit++) crc = (crc << 1) ^ (crc & 0x8000 && 0x1021);
   }

@@ -1,18 +1,21 @@
 import type { Command, SendOptions } from "@redlatch/core";
+import { Backoff } from "./backoff.ts";
+import { Candidates } from "./candidates.ts";
 import type { UserClient } from "./driver.ts";
-import { Duplicate, IDLE_MS, OPEN_TIMEOUT_MS, SILENCE_MS } from "./duplicate.ts";
-import { connectionLost, describeAttempt, isReplica, notSent } from "./errors.ts";
+import { type Duplicate, GRACE_MS, IDLE_MS, SILENCE_MS } from "./duplicate.ts";
+import { cannotStore, connectionLost, describeAttempt, isReplica, notSent } from "./errors.ts";
 import { Fallback } from "./fallback.ts";
-import { after } from "./timer.ts";
+import { after, sleep } from "./timer.ts";
+import { raceSilence, tryWrite } from "./trials.ts";
 
 /** The least time from the start of a failed attempt to connect to the next one. */
 const RETRY_MS = 100;
 /** The same while the user's connection stands in. The server logs each failed login. */
 const DENIED_RETRY_MS = 5_000;
-/** The least time between two connections that are given up because they lead to a replica. */
-const DEMOTED_RETRY_MS = 500;
-/** How long a connection that may be dead gets to prove the opposite. */
-const GRACE_MS = 200;
+/** The least time between two connections that are opened because the server refuses locks. */
+const REFUSED_RETRY_MS = 500;
+/** It grows to this while the server cannot store locks, which may last as long as the maintenance of a replica. */
+const MAX_REFUSED_RETRY_MS = 3_000;
 /** How many commands may wait for a silent server. Some have to, so that releases follow the locks they undo. */
 const MAX_BACKLOG = 1_000;
 
@@ -22,39 +25,39 @@ interface Waiting {
   dispatch(): void;
 }
 
-/** Signs that the client's address may lead to another server by now. */
-interface LockConnectionEvents {
-  /** The server has turned out to be a replica. */
-  onDemotion(): void;
-  /** A new connection has taken the place of an earlier one. */
-  onReplacement(): void;
-}
-
 /**
  * Sends the lock commands of a client over a duplicate of it, so that they run in order and at most once. Commands drive
- * everything: they open the connection, check an idle one, and replace one that is silent or leads to a replica. The
- * client's reconnect delay plays no part.
+ * everything: they open the connection, check an idle one, and replace one that is silent or leads to an old primary.
+ * The client's reconnect delay plays no part.
  */
 export class LockConnection {
   readonly #client: UserClient;
   readonly #fallback: Fallback;
-  /** The current connection, the candidate, and replaced ones that may still answer. */
-  readonly #all = new Set<Duplicate>();
+  readonly #candidates: Candidates;
   #current: Duplicate | undefined;
-  /** The connection that is being opened. */
-  #candidate: Duplicate | undefined;
+  /** Replaced connections, which may still answer. */
+  #replaced: Duplicate[] = [];
   /** The last attempt to connect, if it has failed. */
   #failure: Pick<Duplicate, "cause" | "startedMs"> | undefined;
   #waiting: Waiting[] = [];
   #usedMs = 0;
-  /** When a connection was last given up because it led to a replica. */
-  #demotedMs = -Infinity;
-  readonly #events: LockConnectionEvents;
+  readonly #demotions = new Backoff(REFUSED_RETRY_MS);
+  readonly #searches = new Backoff(REFUSED_RETRY_MS, MAX_REFUSED_RETRY_MS);
+  /** Set while refused commands wait for a connection to a better server. */
+  #search: Promise<void> | undefined;
+  readonly #onReplacement: () => void;
 
-  constructor(client: UserClient, events: LockConnectionEvents) {
+  /** @param onReplacement - Called when a new connection takes the place of another. It may lead to another server. */
+  constructor(client: UserClient, onReplacement: () => void) {
     this.#client = client;
-    this.#events = events;
+    this.#onReplacement = onReplacement;
     this.#fallback = new Fallback(client);
+    this.#candidates = new Candidates(client, {
+      isInNeed: () => !this.#current?.isReady || this.#waiting.length > 0,
+      onOverdue: () => this.#waiting.length > 0 && this.#connect(),
+      onSuccess: (candidate) => this.#adopt(candidate),
+      onFailure: (candidate) => this.#noteFailure(candidate),
+    });
   }
 
   /** Why commands are waiting, if they are. */
@@ -64,17 +67,16 @@ export class LockConnection {
     return describeAttempt(this.#failure?.cause);
   }
 
-  /** Whether no command can overtake another one on a second connection. The candidate has none yet. */
+  /** Whether no command can overtake another one on a second connection. */
   get isOrdered(): boolean {
-    const unused = this.#candidate && this.#all.has(this.#candidate) ? 1 : 0;
-    return this.#all.size - unused < 2 && this.isAtMostOnce;
+    return this.#replaced.every(({ isClosed }) => isClosed) && !this.#search && this.isAtMostOnce;
   }
 
   get isAtMostOnce(): boolean {
     return !this.#fallback.wasUsed;
   }
 
-  /** @param isRedirected - Whether a replica has refused this command already. */
+  /** @param isRedirected - Whether an old primary has refused this command already. */
   send(
     command: Command,
     options: SendOptions,
@@ -106,9 +108,10 @@ export class LockConnection {
 
   /** @param drains - Whether commands in flight still get their answers. */
   close(cause: unknown, drains: boolean): void {
-    this.#candidate = undefined;
+    this.#candidates.close();
     this.#failure = { cause, startedMs: -Infinity };
-    for (const duplicate of this.#all) drains ? duplicate.drain() : duplicate.close(cause);
+    for (const duplicate of [this.#current, ...this.#replaced])
+      drains ? duplicate?.drain() : duplicate?.close(cause);
     this.#flush();
   }
 
@@ -118,8 +121,8 @@ export class LockConnection {
     const isIdle = nowMs - this.#usedMs > IDLE_MS;
     this.#usedMs = nowMs;
     if (!this.#client.isOpen) return false;
+    if (!current?.isReady) return this.#connect() || this.#waiting.length > 0;
     if (this.#waiting.length > 0) return true;
-    if (!current?.isReady) return this.#connect();
     if (isIdle) this.#check(current, key);
     else if (current.watched && nowMs - current.watched.sentMs > SILENCE_MS) this.#connect();
     return isIdle;
@@ -141,32 +144,41 @@ export class LockConnection {
         : Promise.reject(error);
     }
     // The other masters of a Cluster may still answer.
-    if (!this.#client.isCluster && isOverloaded(current.pending, current.watched?.sentMs))
+    if (!this.#client.hasSeveralMasters && isOverloaded(current.pending, current.watched?.sentMs))
       return Promise.reject(notSent(name, this.#client, new Error("the server does not answer")));
     this.#client.checkDatabase(key);
     return current.send(command, key, (error) => {
       if (this.#fallback.canHelp(error)) return this.#fallback.send(command, key, error);
-      const isReplaced = isReplica(error) && this.#leaveReplica(current);
-      // If the server has refused only what waits for the replicas, the script itself has run.
       const { hasRun, isConnectionLost } = Object(error);
-      if (isReplaced && !hasRun && !isRedirected) return this.send(command, options, name, true);
-      if (current.connection.isReady || isConnectionLost) throw error;
-      throw connectionLost(name, current.cause ?? error);
+      if (isConnectionLost) throw error;
+      if (!current.connection.isReady) throw connectionLost(name, current.cause ?? error);
+      if (isReplica(error)) this.#leaveReplica(current);
+      else if (cannotStore(error)) this.#searchBetterServer(current, key);
+      else throw error;
+      // If the server has refused only what waits for the replicas, the script itself has run.
+      if (hasRun || isRedirected) throw error;
+      const redirect = (): Promise<unknown> =>
+        current.isReady ? Promise.reject(error) : this.send(command, options, name, true);
+      return this.#search?.then(redirect) ?? redirect();
     });
   }
 
+  /** Gives up a connection whose server has become a replica, as after the failover of a managed service. */
+  #leaveReplica(duplicate: Duplicate): void {
+    if (duplicate.isReady && this.#demotions.tryPass()) duplicate.drain();
+  }
+
   /**
-   * Gives up a connection whose server has become a replica, as after the failover of a managed service. Returns whether
-   * the next command takes another connection.
+   * Tries whether the address leads to a server that can store locks. The connection stays until then, because its
+   * server may recover, and may admit no other one.
    */
-  #leaveReplica(duplicate: Duplicate): boolean {
-    if (!duplicate.isReady) return true;
-    const nowMs = performance.now();
-    if (nowMs - this.#demotedMs < DEMOTED_RETRY_MS) return false;
-    this.#demotedMs = nowMs;
-    duplicate.drain();
-    this.#events.onDemotion();
-    return true;
+  #searchBetterServer(duplicate: Duplicate, key: string): void {
+    if (this.#client.isInCluster || !duplicate.isReady) return;
+    if (!this.#mayConnect() || !this.#searches.tryPass()) return;
+    this.#search = Promise.race([this.#candidates.start(tryWrite(key)), sleep(GRACE_MS)]);
+    this.#search.then(() => {
+      this.#search = undefined;
+    });
   }
 
   /** Writes or rejects the commands that have been waiting since before `untilMs`. */
@@ -184,34 +196,25 @@ export class LockConnection {
     if (idle === this.#current && (idle.isReady || !this.#connect())) this.#flush();
   }
 
-  /** Starts an attempt to connect, unless one has just failed. Returns whether one is in progress. */
+  /** Starts an attempt to connect, if it is time for one. Returns whether one is in progress. */
   #connect(): boolean {
-    if (this.#candidate) return true;
-    const { cause, startedMs = -Infinity } = this.#failure ?? {};
-    const delayMs = this.#fallback.canHelp(cause) ? DENIED_RETRY_MS : RETRY_MS;
-    if (!this.#client.isOpen || performance.now() - startedMs < delayMs) return false;
-    const candidate: Duplicate = new Duplicate(this.#client, () => this.#all.delete(candidate));
-    this.#all.add(candidate);
-    this.#candidate = candidate;
-    this.#tryCandidate(candidate, this.#current?.watched);
-    return true;
+    if (this.#mayConnect()) this.#candidates.start(raceSilence(this.#current));
+    return !this.#candidates.isEmpty;
   }
 
-  async #tryCandidate(candidate: Duplicate, overdue: Duplicate["watched"]): Promise<void> {
-    const isNeeded = (): boolean => !this.#current?.isReady || this.#waiting.length > 0;
-    await candidate.attempt;
-    if (overdue && candidate.isReady && !isNeeded()) await raceSilence(candidate, overdue.key);
-    if (candidate !== this.#candidate) return;
-    this.#candidate = undefined;
-    if (!candidate.isReady) this.#noteFailure(candidate);
-    else if (isNeeded() || (overdue && overdue === this.#current?.watched)) this.#adopt(candidate);
-    else candidate.close();
+  #mayConnect(): boolean {
+    if (!this.#candidates.mayStart || !this.#client.isOpen) return false;
+    const { cause, startedMs = -Infinity } = this.#failure ?? {};
+    const delayMs = this.#fallback.canHelp(cause) ? DENIED_RETRY_MS : RETRY_MS;
+    return performance.now() - startedMs >= delayMs;
   }
 
   #adopt(candidate: Duplicate): void {
-    if (this.#current) {
-      this.#current.drain();
-      this.#events.onReplacement();
+    const previous = this.#current;
+    if (previous) {
+      previous.drain();
+      this.#replaced = [...this.#replaced, previous].filter(({ isClosed }) => !isClosed);
+      this.#onReplacement();
     }
     this.#current = candidate;
     this.#failure = undefined;
@@ -221,6 +224,8 @@ export class LockConnection {
 
   #noteFailure(candidate: Duplicate): void {
     this.#failure = candidate;
+    // A slow handshake may still succeed, for example because it took the server's last free connection.
+    if (this.#candidates.hasOlderThan(candidate)) return;
     // Later commands get another attempt: the server may be back, or the process was frozen during this one.
     this.#flush(candidate.startedMs + RETRY_MS);
     if (this.#waiting.length > 0 && !this.#connect()) this.#flush();
@@ -229,11 +234,3 @@ export class LockConnection {
 
 const isOverloaded = (backlog: number, sinceMs = Infinity): boolean =>
   backlog > MAX_BACKLOG && performance.now() - sinceMs > SILENCE_MS;
-
-/** Waits until a server that only hung would have answered on the old connection as well as on the new one. */
-async function raceSilence(candidate: Duplicate, key: string): Promise<void> {
-  const cancel = after(OPEN_TIMEOUT_MS, () => candidate.close());
-  await candidate.probe(key);
-  cancel();
-  if (candidate.isReady) await new Promise<void>((resolve) => after(GRACE_MS, resolve));
-}

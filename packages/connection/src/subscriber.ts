@@ -49,7 +49,7 @@ export class Subscriber {
       if (!this.#remove(channel, onMessage)) return;
       const unsubscribed = this.#unsubscribe(channel);
       // The last subscription ends even without an answer, when its connection is closed.
-      if (this.#idle) unsubscribed.catch(() => this.closeIfIdle());
+      if (this.#idle) unsubscribed.catch(() => this.#idle && this.close());
       else await unsubscribed;
     };
   }
@@ -68,10 +68,6 @@ export class Subscriber {
     this.#endIdleTime();
     this.#cancelReopen?.();
     this.#cancelReopen = undefined;
-  }
-
-  closeIfIdle(): void {
-    if (this.#idle) this.close();
   }
 
   /** Moves the subscriptions to a new connection. */

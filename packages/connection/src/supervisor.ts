@@ -17,11 +17,7 @@ export class Supervisor {
   constructor(userClient: UserClient, replication: Replication | undefined) {
     const client = replication ? requireReplicas(userClient, replication) : userClient;
     this.#client = client;
-    const events = {
-      onDemotion: () => this.#subscriber().reopen(),
-      onReplacement: () => this.#subscriber().closeIfIdle(),
-    };
-    this.#locks = perRequest(() => new LockConnection(client, events));
+    this.#locks = perRequest(() => new LockConnection(client, () => this.#subscriber().reopen()));
     this.#subscriber = perRequest(() => new Subscriber(client));
   }
 
@@ -33,7 +29,7 @@ export class Supervisor {
 
   /** Whether commands reach the server in the order of the calls. */
   get isOrdered(): boolean {
-    return !this.#isWorkerd && !this.#client.isCluster && this.#locks().isOrdered;
+    return !this.#isWorkerd && !this.#client.hasSeveralMasters && this.#locks().isOrdered;
   }
 
   /** Whether no command can have been sent twice. */

@@ -1,16 +1,20 @@
 import { startTimer } from "../../core/src/runtime/clock.ts";
 
-declare const process: { nextTick(call: () => void): void };
+type Defer = (call: () => void) => void;
+
+const { process } = globalThis as { process?: { nextTick?: Defer } };
 
 // Read once, because fake timers that replace it later would delay commands.
-export const nextTick: (call: () => void) => void = process.nextTick.bind(process);
+export const nextTick: Defer = process?.nextTick?.bind(process) ?? ((call) => queueMicrotask(call));
 
-/** Resolves when the current code and the promises that it settles have run, before any timer or I/O. */
+/** Resolves when the current code has run, before any timer or I/O. With `process`, the promises that it settles have run, too. */
 export const afterThisTick = (): Promise<void> => new Promise(nextTick);
 
 /** Calls back after `ms`, without keeping the process alive. Returns a function that cancels the call. */
 export const after = (ms: number, callback: () => void): (() => void) =>
   startTimer(ms, callback, true);
+
+export const sleep = (ms: number): Promise<void> => new Promise((resolve) => after(ms, resolve));
 
 /** Returns a function that reads the milliseconds since now. Only the wall clock counts while a machine is suspended. */
 export function startStopwatch(): () => number {

@@ -50,7 +50,8 @@ function asUserClient(client: Driver): UserClient {
     database: client.isCluster ? undefined : db || 0,
     keyPrefix: client.options.keyPrefix,
     hasCredentials: Boolean(password),
-    isCluster: client.isCluster,
+    hasSeveralMasters: client.isCluster,
+    isInCluster: client.isCluster,
     get isOpen() {
       return client.status !== "end";
     },

@@ -75,7 +75,7 @@ export function connectToMaster(search: Promise<Client>, events: ConnectionEvent
     get isReady() {
       return connection?.isReady ?? false;
     },
-    send: (command) => connection!.send(command),
+    send: (command, key) => connection!.send(command, key),
     subscribe: (channel) => connection!.subscribe(channel),
     unsubscribe: (channel) => connection!.unsubscribe(channel),
     close() {

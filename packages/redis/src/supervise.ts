@@ -39,11 +39,13 @@ export function getSupervisor(
 function asUserClient(client: Client, owner: Driver | undefined): UserClient {
   // Pools, clusters and sentinels have no select().
   const checkDatabase = owner ? undefined : watchSelect(client);
+  const isInCluster = owner !== undefined && isCluster(owner);
   const user: UserClient = {
     name: nodeName(client),
-    database: owner && isCluster(owner) ? undefined : (client.options.database ?? 0),
+    database: isInCluster ? undefined : (client.options.database ?? 0),
     hasCredentials: Boolean(client.options.credentialsProvider),
-    isCluster: false,
+    hasSeveralMasters: false,
+    isInCluster,
     get isOpen() {
       return client.isOpen;
     },

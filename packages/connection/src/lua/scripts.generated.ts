@@ -15,3 +15,11 @@ if isRefused and database ~= '0' then return 0 end
 return redis.call('DEL', key)
 `,
 );
+
+export const TRY_WRITE: Script = /* @__PURE__ */ script(
+  "b02629e980e9d6e91db72f255bf82fbba257ee53",
+  `local key = KEYS[1]
+redis.call('SET', key, '', 'PX', 1)
+return 1
+`,
+);

@@ -1,10 +1,17 @@
 import type { Command } from "@redlatch/core";
 import type { Master } from "../driver.ts";
-import { notReplicated } from "../errors.ts";
-import { colocate } from "../hash-slot.ts";
+import { describe, notReplicated } from "../errors.ts";
+import { colocate, computeHashSlot } from "../hash-slot.ts";
 import { randomSuffix } from "../random.ts";
 import { afterThisTick } from "../timer.ts";
 import type { Replication } from "./replication.ts";
+
+/** The scripts that share a WAIT. */
+interface Batch {
+  readonly acknowledged: Promise<void>;
+  /** The keys of those that the master has answered so far. */
+  readonly answeredKeys: string[];
+}
 
 /**
  * Waits until the replicas of one master have what its scripts have written or read.
@@ -21,7 +28,7 @@ export class Acknowledgements {
   /** The WAIT that has been sent, until it is answered. Never rejects. */
   #running: Promise<void> | undefined;
   /** The WAIT that will be sent next. */
-  #next: Promise<void> | undefined;
+  #next: Batch | undefined;
   /** The key beside which the last marker could be written. */
   #lastKey: string | undefined;
 
@@ -39,38 +46,41 @@ export class Acknowledgements {
   /** Sends a script, and resolves with its reply once enough replicas have acknowledged it. */
   async send(script: Command, key: string): Promise<unknown> {
     this.#next ??= this.#waitNext(key);
-    const acknowledged = this.#next;
-    const reply = await this.#master.send(script);
+    const { acknowledged, answeredKeys } = this.#next;
+    const reply = await this.#master.send(script, key);
+    answeredKeys.push(key);
     await acknowledged;
     return reply;
   }
 
-  #waitNext(key: string): Promise<void> {
+  #waitNext(key: string): Batch {
+    const answeredKeys: string[] = [];
     const start = this.#running?.then(afterThisTick) ?? afterThisTick();
     const acknowledged = start.then(() => {
       this.#next = undefined;
       this.#running = ended;
-      return this.#wait(key);
+      return this.#wait(key, answeredKeys);
     });
     const end = (): void => {
       this.#running = undefined;
     };
     // This also handles the error if all scripts have failed by themselves.
     const ended: Promise<void> = acknowledged.then(end, end);
-    return acknowledged;
+    return { acknowledged, answeredKeys };
   }
 
-  async #wait(key: string): Promise<void> {
+  /** @param spareKeys - Where to write if the slot of `key` is being moved. */
+  async #wait(key: string, spareKeys: readonly string[]): Promise<void> {
     const { minReplicas, waitTimeoutMs } = this.#replication;
     // WAIT covers the master's data up to this connection's last write, but a script may have only read what another
     // connection has written. A write of our own makes it cover everything.
     const marker = colocate(`${key}:${this.#suffix}`, key, this.#keyPrefix);
     // WAIT blocks the connection even if the write is refused.
     const [write, wait] = await Promise.allSettled([
-      this.#master.send(["SET", marker, "", "PX", "1"]),
-      this.#master.send(["WAIT", `${minReplicas}`, `${waitTimeoutMs}`]),
+      this.#master.send(["SET", marker, "", "PX", "1"], marker),
+      this.#master.send(["WAIT", `${minReplicas}`, `${waitTimeoutMs}`], marker),
     ]);
-    if (write.status === "rejected") return this.#tryLastKey(write.reason);
+    if (write.status === "rejected") return this.#tryOtherSlot(write.reason, key, spareKeys);
     this.#lastKey = key;
     if (wait.status === "rejected") throw explainError(wait.reason);
     const replicas = Number(wait.value);
@@ -81,17 +91,20 @@ export class Acknowledgements {
   }
 
   /** While a Cluster moves a slot, the master refuses new keys in it. That must not fail the scripts of other slots. */
-  #tryLastKey(refusal: Error): Promise<void> {
-    const key = this.#lastKey;
+  #tryOtherSlot(refusal: unknown, refusedKey: string, spareKeys: readonly string[]): Promise<void> {
+    if (!/^(ASK|MOVED) /.test(describe(refusal))) throw explainError(refusal);
+    const slotOf = (key: string): number => computeHashSlot((this.#keyPrefix ?? "") + key);
+    const known = this.#lastKey === undefined ? spareKeys : [...spareKeys, this.#lastKey];
     this.#lastKey = undefined;
-    if (key === undefined || !/^(ASK|MOVED) /.test(refusal.message)) throw explainError(refusal);
-    return this.#wait(key);
+    const [next, ...others] = known.filter((key) => slotOf(key) !== slotOf(refusedKey));
+    if (next === undefined) throw explainError(refusal);
+    return this.#wait(next, others);
   }
 }
 
-function explainError(cause: Error): Error {
-  if ("isConnectionLost" in cause) return cause;
+function explainError(cause: unknown): unknown {
+  if (Object(cause).isConnectionLost) return cause;
   // Without the server's words, which the core would take for a refusal of the script.
-  const reason = /^NOPERM/.test(cause.message) ? "allow +wait and +set" : cause.message;
+  const reason = describe(cause).startsWith("NOPERM") ? "allow +wait and +set" : describe(cause);
   return notReplicated(`cannot wait for the replicas (minReplicas): ${reason}`, { cause });
 }

@@ -37,10 +37,10 @@ function awaitReplicas(
         ? "WAIT for the replicas (minReplicas) has not returned"
         : undefined;
     },
-    send(command) {
+    send(command, firstKey) {
       const [name, , , key] = command;
       // Every vote is the reply to a script.
-      if (!name.startsWith("EVAL") || key === undefined) return connection.send(command);
+      if (!name.startsWith("EVAL") || key === undefined) return connection.send(command, firstKey);
       if (!connection.findMaster) return sendTo(connection, command, key);
       return runOnMaster(connection, key, (master) => sendTo(master, command, key));
     },
@@ -60,7 +60,7 @@ async function runOnMaster(
     if (!describe(error).startsWith("MOVED ")) throw error;
   }
   // The Cluster follows the redirection of this command, and so connects to the master.
-  await cluster.send(["PTTL", key]);
+  await cluster.send(["PTTL", key], key);
   const master = cluster.findMaster?.(key);
   if (master) return send(master);
   throw Object.assign(new Error("no connection to the master of the key"), { code: "NOT_SENT" });

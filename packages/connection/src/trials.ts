@@ -1,0 +1,31 @@
+import { type Duplicate, GRACE_MS } from "./duplicate.ts";
+import { TRY_WRITE } from "./lua/scripts.generated.ts";
+import { randomSuffix } from "./random.ts";
+import { sleep } from "./timer.ts";
+
+/** Decides whether a new connection is better than the current one, which is still open. Never rejects. */
+export type Trial = (candidate: Duplicate) => Promise<boolean>;
+
+/**
+ * A new connection passes if it answers, and the current one still has not answered its oldest command. A server that
+ * only hung answers on both.
+ */
+export function raceSilence(current: Duplicate | undefined): Trial {
+  const overdue = current?.watched;
+  return async (candidate) => {
+    if (!overdue) return false;
+    await candidate.probe(overdue.key);
+    if (candidate.isReady) await sleep(GRACE_MS);
+    return overdue === current?.watched;
+  };
+}
+
+/** A new connection passes if it accepts a write beside `key`. With `minReplicas`, that includes the WAIT. */
+export function tryWrite(key: string): Trial {
+  const testKey = `${key}:${randomSuffix()}`;
+  return ({ connection }) =>
+    connection.send(["EVAL", TRY_WRITE.lua, "1", testKey], testKey).then(
+      () => true,
+      () => false,
+    );
+}
