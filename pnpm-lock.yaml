@@ -273,6 +273,16 @@ importers:
         specifier: 4.11.0
         version: 4.11.0
 
+  packages/driver:
+    dependencies:
+      '@redlatch/core':
+        specifier: workspace:^
+        version: link:../core
+    devDependencies:
+      '@redlatch/connection':
+        specifier: workspace:^
+        version: link:../connection
+
   packages/drop-in:
     dependencies:
       '@redlatch/core':
@@ -583,6 +593,9 @@ importers:
       '@redlatch/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@redlatch/driver':
+        specifier: workspace:^
+        version: link:../../packages/driver
       '@redlatch/ioredis':
         specifier: workspace:^
         version: link:../../packages/ioredis

@@ -7,6 +7,8 @@ export const subscriptionCases: readonly ConformanceCase[] = [
   {
     name: "calls listeners for their own channel until they end, where it offers subscriptions",
     async run(node) {
+      // A node may learn only from its first connection that it cannot subscribe.
+      await sendAndRead(node, ["PTTL", uniqueName()]);
       if (!node.subscribe) return;
       const [channel, otherChannel] = [uniqueName(), uniqueName()];
       const heard = { first: 0, second: 0 };

@@ -1,0 +1,41 @@
+import type { Command } from "@redlatch/core";
+
+/**
+ * Opens one connection, and resolves when the server has accepted the credentials and the database. Redlatch calls it
+ * whenever it needs a connection: for commands, for subscriptions, and to replace one.
+ */
+export type OpenConnection = (
+  context: ConnectContext,
+) => DriverConnection | PromiseLike<DriverConnection>;
+
+/** What an {@link OpenConnection} gets. */
+export interface ConnectContext {
+  /** Aborts if Redlatch gives up on this attempt. It closes a connection that arrives after that. */
+  readonly signal: AbortSignal;
+  /** Call it when the connection has ended, if possible with the error that ended it. */
+  readonly onClose: (cause?: unknown) => void;
+  /** Call it for each message on a channel to which this connection has subscribed. */
+  readonly onMessage: (channel: string) => void;
+}
+
+/**
+ * One connection to a master. It keeps the order of commands, and never reconnects or resends. If it cannot promise
+ * that, set the option `ordered` to false.
+ */
+export interface DriverConnection {
+  /**
+   * Sends a command. Resolves with Redis' reply, or rejects with Redis' message.
+   *
+   * @param options - `key` is the first key of the command, for clients that route by key.
+   */
+  send(command: Command, options: { readonly key: string }): Promise<unknown>;
+  /**
+   * Resolves when the server has confirmed the subscription. Redlatch may repeat it for a channel. A connection gets
+   * either commands or subscriptions, never both. Without this method, waiting calls poll.
+   */
+  subscribe?(channel: string): Promise<unknown>;
+  /** Ends the subscription to a channel. Without this method, Redlatch ends it by replacing the connection. */
+  unsubscribe?(channel: string): Promise<unknown>;
+  /** Ends the connection without waiting for answers. Redlatch calls it once, also after `onClose`. */
+  close(): unknown;
+}

@@ -1,0 +1,150 @@
+import { resolveReplication, Supervisor, type UserClient } from "@redlatch/connection";
+import type { RedisNode } from "@redlatch/core";
+import { connect } from "./connection.ts";
+import type { OpenConnection } from "./contract.ts";
+
+/** Options of {@link supervisedNode}. */
+export interface SupervisedNodeOptions {
+  /**
+   * The default timeout of this node for one command, in milliseconds. `nodeTimeoutMs` of the Redlock overrides it.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * How many replicas have to acknowledge a lock before it counts, as in the adapters for ioredis and node-redis.
+   *
+   * @defaultValue 0, which waits for none
+   */
+  readonly minReplicas?: number | undefined;
+  /**
+   * Whether each connection keeps the order of commands, and never reconnects or resends. Set it to false for Valkey
+   * GLIDE, and for any Cluster client. The node then still recovers from faults, but is neither `ordered` nor
+   * `atMostOnce`, and cannot have `minReplicas`.
+   *
+   * @defaultValue true
+   */
+  readonly ordered?: boolean | undefined;
+}
+
+/** A node that owns its connections. */
+export interface SupervisedNode extends RedisNode {
+  /** Ends all connections for good, and rejects unanswered commands. Call it after `redlock.close()`. */
+  close(): void;
+}
+
+/**
+ * Creates a node of a Redlock from a function that opens one connection with any Redis client.
+ *
+ * The first command opens a connection. Redlatch replaces it if it is lost, stays silent or leads to an old primary, as
+ * it does for ioredis and node-redis. If the function throws, hangs or returns no connection, the node's vote fails.
+ *
+ * @param name - Appears in votes, events and errors. Must be unique among the nodes of a Redlock, and must not contain a
+ * password.
+ * @throws TypeError if `name` is empty, `open` is not a function, or `minReplicas` is set although `ordered` is false.
+ * @throws TypeError or RangeError if `minReplicas` is not a whole number of at least 0.
+ * @example
+ * ```ts
+ * import { type Command, Redlock } from "@redlatch/core";
+ * import { supervisedNode } from "@redlatch/driver";
+ *
+ * interface Client {
+ *   on(event: "close", listener: () => void): void;
+ *   call(command: Command): Promise<unknown>;
+ *   destroy(): void;
+ * }
+ * declare function openClient(url: string, signal: AbortSignal): Promise<Client>;
+ *
+ * const node = supervisedNode("cache", async ({ signal, onClose }) => {
+ *   const client = await openClient("redis://10.0.0.1", signal);
+ *   client.on("close", onClose);
+ *   return { send: (command) => client.call(command), close: () => client.destroy() };
+ * });
+ * const redlock = new Redlock([node]);
+ * ```
+ */
+export function supervisedNode(
+  name: string,
+  open: OpenConnection,
+  options: SupervisedNodeOptions = {},
+): SupervisedNode {
+  const { timeoutMs, ordered = true } = options;
+  const replication = resolveReplication(options);
+  checkArguments(name, open, ordered);
+  if (replication && !ordered)
+    throw new TypeError(
+      "minReplicas does not work with `ordered: false`, as a script and its WAIT could reach different servers: remove it, or use a client with a single connection",
+    );
+
+  let isOpen = true;
+  /** Known once a connection has been opened. */
+  let canSubscribe: boolean | undefined;
+  const openAndInspect: OpenConnection = async (context) => {
+    const connection = await open(context);
+    if (connection?.send !== undefined) canSubscribe ??= connection.subscribe !== undefined;
+    return connection;
+  };
+  const supervisor = new Supervisor(
+    {
+      ...NO_CLIENT,
+      name,
+      hasSeveralMasters: !ordered,
+      get isOpen() {
+        return isOpen;
+      },
+      connect: (events) => connect(openAndInspect, events),
+    },
+    replication,
+  );
+
+  const subscribe: NonNullable<RedisNode["subscribe"]> = async (channel, listener) => {
+    // Waits for the connection for commands, so that no other one is opened in vain.
+    if (canSubscribe === undefined)
+      await supervisor
+        .send(["PING"], { key: channel, signal: new AbortController().signal }, name)
+        .catch((error) => canSubscribe ?? Promise.reject(error));
+    if (!canSubscribe) throw new TypeError(`the connections of ${name} have no method subscribe`);
+    return supervisor.subscribe(channel, listener);
+  };
+
+  return {
+    ...(replication && { minReplicas: replication.minReplicas }),
+    name,
+    timeoutMs,
+    get ordered() {
+      return supervisor.isOrdered;
+    },
+    atMostOnce: ordered,
+    get notReady() {
+      return supervisor.notReady;
+    },
+    send: (command, options) => supervisor.send(command, options, name),
+    get subscribe() {
+      return canSubscribe === false ? undefined : subscribe;
+    },
+    close() {
+      isOpen = false;
+      supervisor.close();
+    },
+  } as SupervisedNode;
+}
+
+/** There is no client of the user's own, which could select another database or stand in for a refused connection. */
+const NO_CLIENT = {
+  database: undefined,
+  hasCredentials: true,
+  isInCluster: false,
+  isReady: false,
+  adviceIfClosed: "use the node only before node.close()",
+  checkDatabase() {},
+  send: () => Promise.reject(new Error("there is no connection to fall back on")),
+} satisfies Partial<UserClient>;
+
+function checkArguments(name: unknown, open: unknown, ordered: unknown): void {
+  if (typeof name !== "string" || !name)
+    throw new TypeError("supervisedNode takes a name first, which must be a non-empty string");
+  if (typeof open !== "function")
+    throw new TypeError(
+      `node ${name}: supervisedNode takes a function that opens a connection, got ${typeof open}`,
+    );
+  if (typeof ordered !== "boolean")
+    throw new TypeError(`node ${name}: ordered must be true or false, got ${typeof ordered}`);
+}
