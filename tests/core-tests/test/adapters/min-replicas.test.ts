@@ -53,8 +53,10 @@ describe.each(clientsAndPools)("$driver", ({ connect }) => {
 describe.each(adapters)("$driver", ({ open }) => {
   it("the scripts of one tick share one WAIT, and those that it blocks share the next", async () => {
     const server = await startServer();
-    const node = open(server.url).createNode({ minReplicas: 1 });
+    const node = open(asApp(server)).createNode({ minReplicas: 1 });
     await send(node, ["GET", "a"]);
+    // Otherwise the connections that look for a better server would send WAIT, too.
+    await server.command("ACL", "SETUSER", "app", "resetpass", ">new");
     const run = () => outcome(send(node, ["EVAL", "return 1", "1", "a"]), 30_000);
     await Promise.all(Array.from({ length: 64 }, run));
     expect(await countCalls(server, "wait")).toBe(1);

@@ -255,6 +255,7 @@ it("in a Cluster, minReplicas waits for the replica of the key's master, also af
 
   // Neither a slot that is being moved nor a dead master disturbs the locks in other slots.
   const slot = String(await master.command("CLUSTER", "KEYSLOT", "c"));
+  for (const [index, redlock] of redlocks.entries()) await redlock.acquire(`{c}${index}`);
   await master.command(
     "CLUSTER",
     "SETSLOT",
@@ -262,9 +263,9 @@ it("in a Cluster, minReplicas waits for the replica of the key's master, also af
     "MIGRATING",
     String(await lonely.command("CLUSTER", "MYID")),
   );
-  const expectUndisturbedBy = async (name: string) => {
-    for (const redlock of redlocks) {
-      const disturbance = redlock.tryAcquire(name).catch(() => {});
+  const expectUndisturbedBy = async (tag: string) => {
+    for (const [index, redlock] of redlocks.entries()) {
+      const disturbance = redlock.inspect(`${tag}${index}`).catch(() => {});
       expect(await redlock.tryUsing("{b}", () => {})).toMatchObject({ ran: true });
       await disturbance;
     }
