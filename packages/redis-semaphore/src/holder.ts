@@ -24,7 +24,7 @@ export class Holder {
   readonly #servers: number;
   readonly #primitive: HolderPrimitive;
   readonly #settings: Settings;
-  readonly #onLost: () => void;
+  readonly #onLost: (cause: unknown) => void;
   #isAcquiring = false;
   #lease: LeaseState | undefined;
   #lateRefresh: NodeJS.Timeout | undefined;
@@ -33,7 +33,7 @@ export class Holder {
     nodes: readonly RedisNode[],
     primitive: HolderPrimitive,
     settings: Settings,
-    onLost: () => void,
+    onLost: (cause: unknown) => void,
   ) {
     const { lockTimeout: ttlMs, refreshInterval } = settings;
     const autoExtend = refreshInterval > 0 && refreshInterval <= ttlMs;
@@ -52,7 +52,7 @@ export class Holder {
       if (error !== lease?.notice.loss || !lease.extender.isAutomatic) return;
       const leftMs = lease.deadline.monotonicMs - performance.now();
       if (leftMs >= 1 && lease.deadline.wallMs <= Date.now()) this.#resume(lease, leftMs);
-      else this.#lose();
+      else this.#lose(error);
     });
   }
 
@@ -159,10 +159,11 @@ export class Holder {
   /** A refresh after `lockTimeout` finds the lock only if another process has kept it alive. */
   #refreshLate(): void {
     const timer = startTimer(async () => {
-      const answer = await this.#run(this.#primitive.extend).until(majorityAnswer);
+      const round = this.#run(this.#primitive.extend);
+      const answer = await round.until(majorityAnswer);
       if (this.#lateRefresh !== timer) return;
       if (answer === "yes") this.#refreshLate();
-      else this.#lose();
+      else this.#lose(answer === "no" ? undefined : findFailure(round.votes));
     }, this.#settings.refreshInterval);
     this.#lateRefresh = timer;
     // In Jest's jsdom a timer is a number.
@@ -172,18 +173,22 @@ export class Holder {
   /** Only the wall clock has ended the lease. The servers know whether the machine has slept or the clock was set. */
   async #resume(ended: LeaseState, leftMs: number): Promise<void> {
     const attempt = this.#attempt(toTakeOver(this.#primitive), { nodeTimeoutMs: leftMs });
-    const lease = await attempt.catch(() => undefined);
+    let failure: unknown;
+    const lease = await attempt.catch((error) => {
+      failure = error;
+      return undefined;
+    });
     // Meanwhile the lock may have been released, or its refreshes stopped.
     if (ended.extender.isAutomatic) {
       this.#lease = lease;
-      if (!lease) this.#lose();
+      if (!lease) this.#lose(failure);
     } else if (lease) letGo(lease);
   }
 
-  #lose(): void {
+  #lose(cause: unknown): void {
     this.#lease = undefined;
     // What the program throws there is an unhandled rejection.
-    (async () => this.#onLost())();
+    (async () => this.#onLost(cause))();
   }
 }
 

@@ -126,13 +126,17 @@ export class Locker {
     const number = this.#holders.length + 1;
     const name = number === 1 ? identifier : `${identifier}:${number}`;
     const primitive = createPrimitive(key, name, lockTimeout);
-    const holder = new Holder(this.#nodes, primitive, this.settings, () => this.#lose(holder));
+    const holder = new Holder(this.#nodes, primitive, this.settings, (cause) =>
+      this.#lose(holder, cause),
+    );
     this.#holders.push(holder);
     return holder;
   }
 
-  #lose(holder: Holder): void {
-    const error = new LostLockError(`Lost ${this.name} for key ${this.kind.key}`);
+  #lose(holder: Holder, cause: unknown): void {
+    // Programs may compare the message, so only `cause` says why.
+    const message = `Lost ${this.name} for key ${this.kind.key}`;
+    const error = new LostLockError(message, cause ? { cause } : undefined);
     this.#acquired.delete(holder);
     this.#onLost(error);
   }

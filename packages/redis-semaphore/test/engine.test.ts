@@ -118,6 +118,21 @@ it("a holder hears of its loss after the machine has slept, which only the wall 
   await expect.poll(() => onLockLost).toHaveBeenCalledOnce();
 });
 
+it("the error of a lost lock has the failure of its last refresh as its cause", async () => {
+  const onLockLost = vi.fn();
+  await new Mutex(first(), "a", { lockTimeout: 2_000, refreshInterval: 200, onLockLost }).acquire();
+  const server = servers.pool.servers[0]!;
+  await server.command("CONFIG", "SET", "min-replicas-to-write", "1");
+  onTestFinished(
+    async () => void (await server.command("CONFIG", "SET", "min-replicas-to-write", "0")),
+  );
+  await expect.poll(() => onLockLost).toHaveBeenCalledOnce();
+  expect(onLockLost.mock.calls[0]?.[0]).toMatchObject({
+    message: "Lost mutex for key mutex:a",
+    cause: { code: "LEASE_LOST", cause: { code: "QUORUM_UNREACHABLE" } },
+  });
+});
+
 it("a mutex stays held and refreshed after the wall clock was set forward", async () => {
   const options = { lockTimeout: 600_000, refreshInterval: 20, onLockLost: vi.fn() };
   const mutex = new Mutex(first(), "a", options);

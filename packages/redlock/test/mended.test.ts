@@ -88,6 +88,7 @@ it("the signal of `using` aborts at the deadline if the servers are gone", async
     const startedMs = performance.now();
     await expect.poll(() => signal.aborted).toBe(true);
     expect(signal.error).toBeInstanceOf(ExecutionError);
+    expect(signal.error?.cause).toMatchObject({ cause: { code: "QUORUM_UNREACHABLE" } });
     return performance.now() - startedMs;
   });
   // The result comes although the lock cannot be released.

@@ -105,13 +105,27 @@ export class QuorumUnreachableError extends RedlockError {
   }
 }
 
-/** The lease has expired, or its keys are gone. A lost lease never becomes valid again. */
+/**
+ * The lease has expired, or its keys are gone. A lost lease never becomes valid again. If it has expired because its
+ * extensions failed, `cause` is the QuorumUnreachableError of the last one. After `maxHoldMs` it is the HoldLimitError.
+ */
 export class LeaseLostError extends RedlockError {
   override readonly name = "LeaseLostError";
   override readonly code = "LEASE_LOST";
 
-  constructor(resources: readonly string[], why: string, votes?: readonly Vote[]) {
-    super(`the lease on ${quoteNames(resources)} was ${why}`, resources, votes);
+  constructor(
+    resources: readonly string[],
+    why: string,
+    votes?: readonly Vote[],
+    cause?: RedlockError,
+  ) {
+    const message = `the lease on ${quoteNames(resources)} was ${why}`;
+    super(
+      cause ? `${message}; ${cause.message}` : message,
+      resources,
+      votes ?? cause?.votes,
+      cause && { cause },
+    );
   }
 }
 

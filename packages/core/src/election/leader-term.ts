@@ -62,7 +62,7 @@ export class QuorumLeaderTerm implements LeaderTerm {
 
   /** Aborts the work if the leader has not renewed in time. The lease is still renewed while that work ends. */
   #check(): number {
-    const { resources, nodeGroup } = this.#leaseState;
+    const { resources, nodeGroup, extender } = this.#leaseState;
     // A lost lease has aborted the signal already.
     if (!this.#leaseState.remainingMs()) return 0;
     const leftMs = remainingMs(this.#leadsUntil, readClocks(nodeGroup.clock));
@@ -71,6 +71,8 @@ export class QuorumLeaderTerm implements LeaderTerm {
       new LeaseLostError(
         resources,
         `not renewed within renewDeadlineMs (${this.#settings.renewDeadlineMs} ms)`,
+        undefined,
+        extender.obstacle,
       ),
     );
     return Infinity;

@@ -18,6 +18,7 @@ import {
 } from "../base/validity.ts";
 import type { Vote, VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
+import type { Broadcast } from "../quorum/broadcast.ts";
 import { type Instant, keepProcessAlive, readClocks } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
 import type { QueuedLease } from "../waiting/held-lock.ts";
@@ -79,6 +80,8 @@ export class Extender {
   /** The last extension, and how many are not over. */
   #last: Promise<void> | undefined;
   #running = 0;
+  /** The last round, until it is decided. */
+  #undecided: Broadcast | undefined;
   #failure: RedlockError | undefined;
   #limit: RedlockError | undefined;
 
@@ -104,9 +107,9 @@ export class Extender {
     return this.#running > 0;
   }
 
-  /** Why the lease was not extended: it has reached `maxHoldMs`, or the last extension has failed. */
+  /** Why the lease was not extended: it has reached `maxHoldMs`, or the last extension has failed or has no answer. */
   get obstacle(): RedlockError | undefined {
-    return this.#limit ?? this.#failure;
+    return this.#limit ?? this.#failure ?? this.#describeSilence();
   }
 
   /** How long until the next automatic extension, or until `maxHoldMs`. */
@@ -233,8 +236,10 @@ export class Extender {
     // A process that is this late may be too busy to answer a request for the script's text in time.
     const isUrgent = this.#isAutomatic && !this.#failure && leftMs < ttlMs * URGENT_AT;
     const broadcast = claim.extend(ttlMs, leftMs, isUrgent);
+    this.#undecided = broadcast;
     lease.schedule();
     const majority = await broadcast.until(majorityAnswer);
+    if (this.#undecided === broadcast) this.#undecided = undefined;
     if (majority === "yes" && remainingMs(lease.deadline, this.#now()) <= 0)
       await claim.keyStates.untilKept(broadcast);
     const { votes, nodes, votesByNode } = broadcast;
@@ -251,6 +256,18 @@ export class Extender {
     if (majority !== "yes") return { outcome: "unknown", votes };
     broadcast.complete().then(() => repairFreeNodes(lease, broadcast.votes));
     return { outcome: "renewed", votes };
+  }
+
+  /** A node's timeout can be longer than the rest of the lease, which then ends before any extension has failed. */
+  #describeSilence(): RedlockError | undefined {
+    if (!this.#undecided) return undefined;
+    const { votes, nodes } = this.#undecided;
+    // The answers have just arrived, and the round is about to be decided.
+    if (majorityAnswer(this.#undecided.tally) === "yes") return undefined;
+    const cause = new Error(
+      "the others are slow, or this process was too busy to read their answers",
+    );
+    return new QuorumUnreachableError(this.#lease.resources, votes, nodes, { cause });
   }
 
   /** Why a majority has denied an extension. After the deadline the keys may simply have expired. */

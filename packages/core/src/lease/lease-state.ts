@@ -132,14 +132,14 @@ export class LeaseState implements ExtendedLease {
     });
   }
 
-  lose(why: string, votes?: readonly Vote[]): void {
+  lose(why: string, votes?: readonly Vote[], cause?: RedlockError): void {
     if (this.#state !== "held") return;
     this.#end("lost");
     this.#turn.end();
     // Before the signal aborts, because its listeners may acquire the lock again.
     if (this.settings.keepLostKeys) this.lock.claim.letGo();
     else this.lock.claim.release();
-    this.notice.report(why, votes);
+    this.notice.report(why, votes, cause);
     // Other leases are meant to expire, or belong to work that may still look at them.
     if (this.#isTracked && this.extender.isAutomatic) this.notice.warnIfUnseen();
   }
@@ -223,12 +223,9 @@ export class LeaseState implements ExtendedLease {
     return outcome;
   }
 
-  #describeExpiry(): [why: string, votes: readonly Vote[] | undefined] {
+  #describeExpiry(): [why: string, votes: undefined, cause: RedlockError | undefined] {
     const { obstacle, ttlMs } = this.extender;
-    return [
-      `its deadline has passed (ttlMs: ${ttlMs})${obstacle ? `; ${obstacle.message}` : ""}`,
-      obstacle?.votes,
-    ];
+    return [`its deadline has passed (ttlMs: ${ttlMs})`, undefined, obstacle];
   }
 
   #end(state: State): void {

@@ -78,9 +78,9 @@ export class LossNotice {
     }
   }
 
-  report(why: string, votes?: readonly Vote[]): void {
+  report(why: string, votes?: readonly Vote[], cause?: RedlockError): void {
     const resources = this.#resources;
-    const error = new LeaseLostError(resources, `lost: ${why}`, votes);
+    const error = new LeaseLostError(resources, `lost: ${why}`, votes, cause);
     this.#loss = error;
     this.abort(error);
     this.#surroundings.events.emit("lost", { resources, error });

@@ -1,4 +1,13 @@
-import { expect, it } from "vitest";
+import {
+  CounterElection,
+  Election,
+  once,
+  ReadWriteLock,
+  type Redlock,
+  type RedlockError,
+  Semaphore,
+} from "@redlatch/core";
+import { afterEach, describe, expect, it } from "vitest";
 import { type Fault, only, refused } from "./recording-node.ts";
 import { createSetup, heard } from "./test-setup.ts";
 
@@ -88,4 +97,85 @@ it("a lease that ends because its extensions were refused does not report one th
   await setup.clock.advance(3_000);
   expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST", votes: [] });
   expect(String(lease.signal.reason)).not.toContain("ECONNRESET");
+});
+
+type Setup = ReturnType<typeof createSetup>;
+type Work = (holder: { readonly signal: AbortSignal }) => Promise<void>;
+
+/** Each of these holds for 3 seconds at a time, and extends that by itself. */
+const HOLDERS: Record<string, (redlock: Redlock, work: Work, setup: Setup) => Promise<unknown>> = {
+  "a lock": (redlock, work) => redlock.using("a", work),
+  "a permit": (redlock, work) => new Semaphore(redlock, "a", 2).using(work),
+  "a reader": (redlock, work) => new ReadWriteLock(redlock, "a").read.using(work),
+  once: (redlock, work) => once(redlock, "a", { keepMs: 1_000 }, work),
+  "an election": (redlock, work) =>
+    new Election(redlock, "a", { leaseMs: 3_000 }).run(work, { once: true }),
+  "a counter election": (_, work, { nodes: [node], clock }) => {
+    const options = { clock, termMs: 3_000, retryPeriodMs: 400, officeDelayMs: 0 };
+    const election = new CounterElection(node!, "a", options);
+    election.on("error", () => {});
+    return election.run(work, { once: true });
+  },
+};
+
+describe.each(Object.entries(HOLDERS))("%s", (name, hold) => {
+  let setup: Setup;
+
+  // A leader that cannot reach its node leaves its record until that expires.
+  afterEach(() => setup.clock.advance(30_000));
+
+  async function start(nodeTimeoutMs = 100) {
+    setup = createSetup(1);
+    let signal: AbortSignal | undefined;
+    const work: Work = (holder) => {
+      signal = holder.signal;
+      return new Promise((resolve) => signal?.addEventListener("abort", () => resolve()));
+    };
+    setup.watch(hold(setup.redlock({ ttlMs: 3_000, nodeTimeoutMs }), work, setup));
+    await setup.clock.advance(100);
+    const node = setup.nodes[0]!;
+    const failWith = (message: string): void => {
+      node.fault = () => Promise.reject(new Error(message));
+    };
+    return { clock: setup.clock, node, failWith, reason: () => signal?.reason as RedlockError };
+  }
+
+  it(`the loss of ${name} names why its last extension has failed, also as its cause`, async () => {
+    const { clock, failWith, reason } = await start();
+    failWith("ECONNRESET");
+    await clock.advance(1_000);
+    failWith("0 of 1 replicas");
+    await clock.advance(3_000);
+    const message = expect.stringContaining("0 of 1 replicas");
+    expect(reason()).toMatchObject({
+      code: "LEASE_LOST",
+      message,
+      votes: [{ outcome: "failed" }],
+      cause: { code: "QUORUM_UNREACHABLE", message },
+    });
+  });
+
+  it(`the loss of ${name} names the silence of a node whose timeout is longer than the lease`, async () => {
+    const { clock, node, reason } = await start(Infinity);
+    node.fault = () => new Promise(() => {});
+    await clock.advance(4_000);
+    expect(reason()).toMatchObject({
+      message: expect.stringContaining("0 of 1 nodes answered"),
+      cause: { code: "QUORUM_UNREACHABLE" },
+    });
+  });
+
+  it(`the loss of ${name} in a paused process names no failure that a later extension has made good`, async () => {
+    const { clock, node, failWith, reason } = await start();
+    failWith("ECONNRESET");
+    await clock.advance(1_000);
+    node.fault = undefined;
+    await clock.advance(500);
+    expect(reason()).toBeUndefined();
+    clock.freeze(4_000);
+    await clock.advance(1_000);
+    expect(reason().code).toBe("LEASE_LOST");
+    expect(reason().message).not.toContain("ECONNRESET");
+    expect(reason()).not.toHaveProperty("cause");
+  });
 });

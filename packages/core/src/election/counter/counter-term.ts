@@ -37,6 +37,8 @@ export class CounterTerm implements LeaderTerm {
   #refuse: (error: TypeError) => void = () => {};
   readonly #renewal: Renewal;
   #lastIncrement: Promise<void> | undefined;
+  /** Why the last renewal has failed, if it has. */
+  #failure: QuorumUnreachableError | undefined;
 
   /** @param report - Receives the errors of failed commands. */
   constructor(
@@ -115,6 +117,7 @@ export class CounterTerm implements LeaderTerm {
         // The late command may have been executed after the resignation.
         () => this.#isOver && this.#resign(),
       );
+      this.#failure = undefined;
       this.#isNamed = id === this.#id;
       // A leader that counts 1 was elected again after its term had ended, which would be another term.
       if (own === "0" || (own === "1") !== isFirst) {
@@ -130,7 +133,8 @@ export class CounterTerm implements LeaderTerm {
       this.#isLeading = true;
       this.#decide(true);
     } catch (error) {
-      const [vote] = (error as QuorumUnreachableError).votes;
+      this.#failure = error as QuorumUnreachableError;
+      const [vote] = this.#failure.votes;
       if (isFirst && vote?.outcome === "failed" && isForbidden(vote.cause))
         this.#refuse(unsupportedError("CounterElection", vote));
       else this.#report(error);
@@ -148,7 +152,8 @@ export class CounterTerm implements LeaderTerm {
 
   #lose(why: string): void {
     this.#isOver = true;
-    this.#abortController.abort(new LeaseLostError([this.#counterNode.name], why));
+    const error = new LeaseLostError([this.#counterNode.name], why, undefined, this.#failure);
+    this.#abortController.abort(error);
     this.#decide(false);
   }
 
