@@ -102,7 +102,8 @@ const withoutValues = (text: string): string =>
 function describeError(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   // The message of the core contains each node's error, but not its cause.
-  const reasons = isRedlockError(error) ? error.votes.flatMap(failureReason) : [];
+  const source = error instanceof ExitError ? error.cause : error;
+  const reasons = isRedlockError(source) ? source.votes.flatMap(failureReason) : [];
   const unsaid = reasons.filter((reason) => !message.includes(reason));
   const text = unsaid.length === 0 ? message : `${message} (${unsaid.join("; ")})`;
   return text.replace(/\s*\n\s*/g, " ");

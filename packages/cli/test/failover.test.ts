@@ -39,6 +39,28 @@ it("a job keeps its lock through a planned failover behind one address", async (
   expect(await next.command("EXISTS", "lock:job")).toBe(0);
 });
 
+it("run and elect name the replicas if they stop a job because a replica has gone", async () => {
+  await using pool = await startServers(2);
+  const [master, replica] = pool.servers as [RealServer, RealServer];
+  await follow(replica, master);
+  // A new replica gets writes only after its first acknowledgement.
+  await master.command("SET", "probe", "1");
+  await expect.poll(() => replica.command("EXISTS", "probe")).toBe(1);
+  const job = ["sh", "-c", "echo began; exec sleep 60"];
+  const programs = ["run", "elect"].map((name) =>
+    startRedlatch([name, "--ttl", "6s", "--grace", "500ms", name, "--", ...job], {
+      REDLATCH_NODES: master.url,
+      REDLATCH_MIN_REPLICAS: "1",
+    }),
+  );
+  await Promise.all(programs.map(({ hears }) => hears(/(began)/)));
+  await replica.kill();
+  for (const { closed, said } of programs) {
+    expect(await closed).toEqual([70, null]);
+    expect(said.stderr).toMatch(/^error: (?=.*stopped the command).*replicas \(minReplicas\)/m);
+  }
+});
+
 it("without enough replicas no job runs, but status still works", async () => {
   await using pool = await startServers(1);
   const environment = { REDLATCH_NODES: pool.servers[0]!.url, REDLATCH_MIN_REPLICAS: "1" };

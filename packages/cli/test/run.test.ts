@@ -91,8 +91,9 @@ it("run kills a command that ignores SIGTERM before anybody else can have the lo
   await lease.release();
   expect(await closed).toEqual([70, null]);
   expect(said.stderr).toContain(
-    'error: the lock on "job" could not be extended in time: stopped the command\n',
+    'error: the lock on "job" could not be extended in time: stopped the command. The last extension failed: no quorum for "job"',
   );
+  expect(said.stderr).not.toContain("s3cret");
   expect(said.stdout).toContain("SIGTERM came first");
 });
 

@@ -1,4 +1,4 @@
-import { Election, type Leader, type Leadership } from "@redlatch/core";
+import { Election, isRedlockError, type Leader, type Leadership } from "@redlatch/core";
 import type { Command } from "commander";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
@@ -96,6 +96,10 @@ async function elect(
       watch,
       followDeadline,
       isHeld: () => !leadership.signal.aborted,
+      findFailure: () =>
+        isRedlockError(signal.reason, "LEASE_LOST")
+          ? (signal.reason.cause as Error | undefined)
+          : undefined,
     };
     const variables = { REDLATCH_TERM: String(term) };
     exitCode = await runWhileHeld(connection, lock, settings, terminal, variables);

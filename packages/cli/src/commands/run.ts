@@ -12,8 +12,8 @@ import { integer } from "../arguments/integer.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
-import { ExitError } from "../errors/exit-error.ts";
 import { trackDeadline } from "../supervision/deadline.ts";
+import { findExtensionFailure } from "../supervision/extension-failure.ts";
 import {
   addSupervisionOptions,
   checkGuard,
@@ -23,7 +23,7 @@ import {
   type SupervisionOptions,
 } from "../supervision/options.ts";
 import { reportFailures } from "../supervision/report-failures.ts";
-import { runWhileHeld } from "../supervision/run-while-held.ts";
+import { lostError, runWhileHeld } from "../supervision/run-while-held.ts";
 import { watchLease } from "../supervision/watch-lease.ts";
 import { printable } from "../terminal/printable.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -134,14 +134,14 @@ async function run(
       watch,
       followDeadline,
       isHeld: () => lease.isHeld(),
+      findFailure: () => findExtensionFailure(lease),
     };
     const variables = { REDLATCH_PERMIT: options.permits ? lease.resources[0] : undefined };
     const exitCode = await runWhileHeld(connection, lock, settings, terminal, variables);
     const minHoldMs = exitCode === 0 ? options.minHold : 0;
     await coverMinHold(lease, minHoldMs - (performance.now() - startMs));
     if ((await lease.release({ minHoldMs })) !== "expired") return exitCode;
-    const what = `the lock on "${resource}" was lost during the command, which ended with ${exitCode}`;
-    throw new ExitError(EXIT_CODES.lost, what);
+    throw lostError(lock, `was lost during the command, which ended with ${exitCode}`);
   };
   try {
     const result = await useLock(

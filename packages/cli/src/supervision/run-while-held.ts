@@ -8,12 +8,16 @@ import type { FollowDeadline } from "./deadline.ts";
 import { type CommandSettings, RunningCommand } from "./running-command.ts";
 import { startWatchdog } from "./watchdog.ts";
 
+const STOPPED = "stopped the command";
+
 /** The lock under which a command runs. */
 export interface HeldLock {
   readonly name: string;
   readonly fencingToken: number | undefined;
   readonly followDeadline: FollowDeadline;
   isHeld(): boolean;
+  /** Why the last extension has failed, if it has. */
+  findFailure(): Error | undefined;
   /** Calls `stop` with the remaining time when the lock is about to end. Returns a function that ends the watch. */
   watch(stop: (leftMs: number) => void): () => void;
 }
@@ -38,11 +42,7 @@ export async function runWhileHeld(
   );
   try {
     terminal.interrupted.throwIfAborted();
-    if (!lock.isHeld())
-      throw new ExitError(
-        EXIT_CODES.lost,
-        `the lock on "${lock.name}" was lost before the command began`,
-      );
+    if (!lock.isHeld()) throw lostError(lock, "was lost before the command began");
     lock.followDeadline((deadline) => watchdog.tell({ deadline }));
     const environment = {
       ...variables,
@@ -62,6 +62,13 @@ export async function runWhileHeld(
   }
 }
 
+/** Says what has happened to a lock, and why its last extension has failed. */
+export function lostError(lock: HeldLock, what: string): ExitError {
+  const cause = lock.findFailure();
+  const why = cause ? `. The last extension failed: ${cause.message}` : "";
+  return new ExitError(EXIT_CODES.lost, `the lock on "${lock.name}" ${what}${why}`, { cause });
+}
+
 async function supervise(
   command: RunningCommand,
   redlock: Redlock,
@@ -69,13 +76,15 @@ async function supervise(
   { graceMs, maxTimeMs }: CommandSettings,
 ): Promise<number> {
   let failure: ExitError | undefined;
-  const stop = (leftMs: number, exitCode: number, reason: string): void => {
-    failure ??= new ExitError(exitCode, `${reason}: stopped the command`);
+  const stop = (leftMs: number, reason: ExitError): void => {
+    failure ??= reason;
     command.stop(leftMs);
   };
-  const removeListener = redlock.on("lost", ({ error }) => stop(0, EXIT_CODES.lost, error.message));
+  const removeListener = redlock.on("lost", ({ error }) =>
+    stop(0, new ExitError(EXIT_CODES.lost, `${error.message}: ${STOPPED}`, { cause: error })),
+  );
   const endWatch = lock.watch((leftMs) =>
-    stop(leftMs, EXIT_CODES.lost, `the lock on "${lock.name}" could not be extended in time`),
+    stop(leftMs, lostError(lock, `could not be extended in time: ${STOPPED}`)),
   );
   const timer =
     maxTimeMs &&
@@ -83,8 +92,10 @@ async function supervise(
       stop,
       maxTimeMs,
       graceMs,
-      EXIT_CODES.timedOut,
-      `--max-time ${formatDuration(maxTimeMs)} is over`,
+      new ExitError(
+        EXIT_CODES.timedOut,
+        `--max-time ${formatDuration(maxTimeMs)} is over: ${STOPPED}`,
+      ),
     );
   const exitCode = await command.ended;
   // The watchdog may have ended it while this process stood still. Reading the clocks reports that loss.
