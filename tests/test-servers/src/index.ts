@@ -25,7 +25,7 @@ export {
 export type { Companion } from "./servers/companion.ts";
 export type { Persistence } from "./servers/persistence.ts";
 export type { RealServer, ServerOptions } from "./servers/real-server.ts";
-export { replicate } from "./servers/replicate.ts";
+export { hurryReplicas, replicate } from "./servers/replicate.ts";
 export { startCluster } from "./servers/start-cluster.ts";
 export { follow, startSentinel, type WatchedServers } from "./servers/start-sentinel.ts";
 export { type ServerPool, startServers } from "./servers/start-servers.ts";

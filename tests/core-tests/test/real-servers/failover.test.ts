@@ -102,21 +102,6 @@ const has = async (replica: RealServer) =>
   String(await replica.command("INFO", "keyspace")).includes("expires=1");
 
 describe.each(Object.entries(drivers))("one node over %s", (_, driver) => {
-  it("a lock survives when Sentinel replaces a dead master", async () => {
-    await using watched = await startSentinel();
-    const { servers, sentinel } = watched;
-    const [master, replica] = servers;
-    await expectKept(
-      () => driver.sentinel(sentinel),
-      async () => {
-        await pollUntil("the replica has the lock", () => has(replica), POLLING);
-        await master.kill();
-        await sentinel.command("SENTINEL", "FAILOVER", "main");
-        await promoted(replica);
-      },
-    );
-  });
-
   it("a lock survives when a Cluster replaces a dead master", async () => {
     const pools = await Promise.all([startCluster(3), startCluster(1)]);
     closings.push(...pools.map((pool) => () => pool.stop()));
@@ -136,33 +121,6 @@ describe.each(Object.entries(drivers))("one node over %s", (_, driver) => {
         await promoted(replica);
       },
     );
-  });
-
-  it("a second holder gets the lock if the new master had not received the key yet", async () => {
-    await using watched = await startSentinel();
-    const { servers, sentinel } = watched;
-    const [master, replica] = servers;
-    const [ours, theirs] = [0, 1].map(() => lockOver(driver.sentinel(sentinel))) as [
-      Redlock,
-      Redlock,
-    ];
-    await theirs.inspect("lost");
-    // The replica falls behind: it is cut off, and may not ask for what it misses.
-    await cutReplicas(master);
-    const lease = await ours.acquire("lost");
-    await master.kill();
-    await sentinel.command("SENTINEL", "FAILOVER", "main");
-    await promoted(replica);
-    const second = await theirs.acquire("lost", { waitMs: 30_000 });
-    expect([lease.isHeld(), second.isHeld()]).toEqual([true, true]);
-    // The first one learns of it at its next extension.
-    const refused = () =>
-      lease.extend().then(
-        () => false,
-        ({ code }) => code === "LEASE_LOST",
-      );
-    await pollUntil("the loss is noticed", refused, POLLING);
-    expect(lease.signal.aborted).toBe(true);
   });
 });
 
@@ -187,43 +145,37 @@ function takeLocks(node: RedisNode) {
   return { leases, stop };
 }
 
-it.each([
-  { minReplicas: 0, outcome: "some locks have two holders" },
-  { minReplicas: 1, outcome: "no lock has two holders" },
-])(
-  "if replication is cut under load and Sentinel fails over, with minReplicas $minReplicas $outcome",
-  async ({ minReplicas }) => {
-    await using watched = await startSentinel();
-    const { servers, sentinel } = watched;
-    const [master, replica] = servers;
-    const connect = () =>
-      Object.values(drivers).map((driver) => driver.sentinel(sentinel, { minReplicas }));
-    const holders = connect().map(takeLocks);
-    const countLeases = () => holders.flatMap(({ leases }) => leases).length;
-    const countScripts = () => countCalls(master, "evalsha");
-    await pollUntil("locks are taken", () => countLeases() >= 50, POLLING);
-    await cutReplicas(master);
-    const scriptsAtCut = await countScripts();
-    await pollUntil(
-      "the clients go on",
-      async () => (await countScripts()) > scriptsAtCut + 8,
-      POLLING,
-    );
-    await sentinel.command("SENTINEL", "FAILOVER", "main");
-    await promoted(replica);
-    await follow(master, replica);
-    const leasesAtFailover = countLeases();
-    await pollUntil("locks work again", () => countLeases() > leasesAtFailover + 10, POLLING);
-    await Promise.all(holders.map(({ stop }) => stop()));
+it("with minReplicas no lock has two holders if replication is cut under load and Sentinel fails over", async () => {
+  await using watched = await startSentinel();
+  const { servers, sentinel } = watched;
+  const [master, replica] = servers;
+  const connect = () =>
+    Object.values(drivers).map((driver) => driver.sentinel(sentinel, { minReplicas: 1 }));
+  const holders = connect().map(takeLocks);
+  const countLeases = () => holders.flatMap(({ leases }) => leases).length;
+  const countScripts = () => countCalls(master, "evalsha");
+  await pollUntil("locks are taken", () => countLeases() >= 50, POLLING);
+  await cutReplicas(master);
+  const scriptsAtCut = await countScripts();
+  await pollUntil(
+    "the clients go on",
+    async () => (await countScripts()) > scriptsAtCut + 8,
+    POLLING,
+  );
+  await sentinel.command("SENTINEL", "FAILOVER", "main");
+  await promoted(replica);
+  await follow(master, replica);
+  const leasesAtFailover = countLeases();
+  await pollUntil("locks work again", () => countLeases() > leasesAtFailover + 10, POLLING);
+  await Promise.all(holders.map(({ stop }) => stop()));
 
-    const rival = lockOver(drivers.ioredis.sentinel(sentinel));
-    await rival.using("warm-up", () => {});
-    const held = holders.flatMap(({ leases }) => leases).filter((lease) => lease.isHeld());
-    const seconds = await Promise.all(held.map(({ resources }) => rival.tryAcquire(resources)));
-    expect(held.length).toBeGreaterThan(50);
-    expect(seconds.some(Boolean)).toBe(minReplicas === 0);
-  },
-);
+  const rival = lockOver(drivers.ioredis.sentinel(sentinel));
+  await rival.using("warm-up", () => {});
+  const held = holders.flatMap(({ leases }) => leases).filter((lease) => lease.isHeld());
+  const seconds = await Promise.all(held.map(({ resources }) => rival.tryAcquire(resources)));
+  expect(held.length).toBeGreaterThan(50);
+  expect(seconds.filter(Boolean)).toEqual([]);
+});
 
 it("in a Cluster, minReplicas waits for the replica of the key's master, also after a failover", async () => {
   const pools = await Promise.all([

@@ -11,24 +11,35 @@ const POLLING = { timeoutMs: 30_000, intervalMs: 50 };
 /** A master, its replica, and the Sentinel that watches them under the name `main`. */
 export interface WatchedServers extends ServerPool {
   readonly sentinel: Companion;
-  /** First the master, then the replica. A failover swaps their roles. */
-  readonly servers: readonly [RealServer, RealServer];
+  /** First the master, then the replica, then the passive one if there is one. A failover swaps the first two. */
+  readonly servers: readonly [RealServer, RealServer, ...RealServer[]];
+}
+
+export interface SentinelOptions {
+  /** Adds a second replica with priority 0, which Sentinel never promotes. */
+  readonly hasPassiveReplica?: boolean;
 }
 
 /**
  * Starts a real master with a replica and one Sentinel, which is a quorum by itself. `SENTINEL FAILOVER main` starts a
  * failover. Always uses local processes, because Sentinel tells clients the servers' own addresses.
  */
-export async function startSentinel(): Promise<WatchedServers> {
+export async function startSentinel({
+  hasPassiveReplica,
+}: SentinelOptions = {}): Promise<WatchedServers> {
   const pool = await startAll(2, {}, launchLocalProcess);
-  const servers = pool.servers as WatchedServers["servers"];
+  let passive: ServerPool | undefined;
   let sentinel: Companion | undefined;
   const stop = async () => {
     await sentinel?.stop();
-    await pool.stop();
+    await Promise.all([pool.stop(), passive?.stop()]);
   };
   try {
-    await follow(servers[1], servers[0]);
+    if (hasPassiveReplica)
+      passive = await startAll(1, { args: ["--replica-priority", "0"] }, launchLocalProcess);
+    const [master, replica] = pool.servers as [RealServer, RealServer];
+    const servers = [master, replica, ...(passive?.servers ?? [])] as const;
+    await Promise.all(servers.slice(1).map((server) => follow(server, master)));
     sentinel = await watch(servers);
     return { sentinel, servers, stop, [Symbol.asyncDispose]: stop };
   } catch (error) {
@@ -51,7 +62,7 @@ export async function follow(replica: RealServer, master: RealServer): Promise<v
   );
 }
 
-async function watch([master, replica]: WatchedServers["servers"]): Promise<Companion> {
+async function watch([master, ...replicas]: WatchedServers["servers"]): Promise<Companion> {
   const program = requireProgram("redis-server");
   const sentinel = await startCompanion({
     program,
@@ -65,9 +76,9 @@ sentinel failover-timeout main 3000
     args: (file) => [file, "--sentinel"],
   });
   const isKnown = async () => {
-    const replicas = JSON.stringify(await sentinel.command("SENTINEL", "REPLICAS", "main"));
-    return replicas.includes(`${replica.port}`) && replicas.includes('"master-link-status","ok"');
+    const known = JSON.stringify(await sentinel.command("SENTINEL", "REPLICAS", "main"));
+    return known.match(/"master-link-status","ok"/g)?.length === replicas.length;
   };
-  await pollUntil("the sentinel knows a replica to promote", isKnown, POLLING);
+  await pollUntil("the sentinel knows the replicas", isKnown, POLLING);
   return sentinel;
 }
