@@ -19,7 +19,7 @@ import { reportText } from "../src/doctor/report.ts";
 import { parseInfo } from "../src/doctor/server.ts";
 import { versionProblem } from "../src/doctor/settings.ts";
 import { startBrokenServer } from "./start-broken-server.ts";
-import { startRedlatch } from "./start-redlatch.ts";
+import { runRedlatch, startRedlatch } from "./start-redlatch.ts";
 
 const SAFE: ServerOptions = { persistence: "aof-always" };
 const pools: ServerPool[] = [];
@@ -266,7 +266,7 @@ it("the documentation lists all checks", () => {
   expect(names).toEqual(["reachable", "replica", ...CHECK_NAMES]);
 });
 
-it("doctor advises minReplicas for a server with replicas, and finds a number that does not fit", async () => {
+it("doctor advises minReplicas for a server with replicas, names its price, and finds a number that does not fit", async () => {
   const check = async (server: RealServer, args: readonly string[], environment = {}) => {
     const { levels, message } = await doctor(
       [server.url],
@@ -283,9 +283,25 @@ it("doctor advises minReplicas for a server with replicas, and finds a number th
       check(good!, [], { REDLATCH_MIN_REPLICAS: "1" }),
     ]),
   ).toEqual([
-    ["warning", expect.stringContaining("set minReplicas to 1")],
-    ["ok", undefined],
+    ["warning", expect.stringMatching(/set minReplicas to 1.*held locks expire/)],
+    ["ok", expect.stringMatching(/no second holder, but .*held locks expire/)],
     ["ok", undefined],
     ["error", expect.stringContaining("has 0 replicas, but minReplicas is 1")],
+  ]);
+});
+
+it("doctor --strict passes only if minReplicas also covers a replica that is never promoted", async () => {
+  await using pool = await startServers(3);
+  const [master, replica, passive] = pool.servers as [RealServer, RealServer, RealServer];
+  await passive.command("CONFIG", "SET", "replica-priority", "0");
+  await Promise.all([follow(replica, master), follow(passive, master)]);
+  const check = (number: string) =>
+    runRedlatch(master.url, "doctor", "--strict", "--only", "failover", "--min-replicas", number);
+  expect(await Promise.all([check("1"), check("2")])).toMatchObject([
+    {
+      code: 1,
+      stdout: expect.stringMatching(/^warning +failover .*lags behind.*held locks expire/m),
+    },
+    { code: 0, stdout: expect.stringMatching(/^ok +failover .*held locks expire/m) },
   ]);
 });

@@ -4,7 +4,7 @@ import { reasonText } from "../errors/reason.ts";
 import { checkClock } from "./clock.ts";
 import { checkLatency, checkMaster, contact } from "./contact.ts";
 import { checkFailover } from "./failover.ts";
-import type { Check, Finding } from "./finding.ts";
+import type { Check, Finding, Problem } from "./finding.ts";
 import { compareNodeLists } from "./node-list.ts";
 import { checkFencing, checkLocks, checkRestartGuard, checkWakeUps } from "./permissions.ts";
 import { findSameServers } from "./same-server.ts";
@@ -15,14 +15,18 @@ import { checkEviction, checkPersistence, checkVersion } from "./settings.ts";
 const onEachShard =
   (check: Check): Check =>
   async (server) => {
+    let firstNote: Problem | undefined;
     for (const shard of await server.findShards()) {
-      const problem = await check(shard);
-      if (problem)
-        return shard === server
-          ? problem
-          : { ...problem, message: `its master ${shard.node.name} ${problem.message}` };
+      const found = await check(shard);
+      if (!found) continue;
+      const problem =
+        shard === server
+          ? found
+          : { ...found, message: `its master ${shard.node.name} ${found.message}` };
+      if (problem.level !== "ok") return problem;
+      firstNote ??= problem;
     }
-    return undefined;
+    return firstNote;
   };
 
 const CHECKS: Readonly<Record<string, Check>> = {

@@ -1,8 +1,8 @@
 import type { Server } from "./server.ts";
 
-/** Something that is wrong with a server. */
+/** Something that is wrong with a server. With the level `ok`, a drawback of a setting that is safe. */
 export interface Problem {
-  readonly level: "warning" | "error";
+  readonly level: "ok" | "warning" | "error";
   /** What is wrong, and what to do about it. */
   readonly message: string;
 }
@@ -11,12 +11,13 @@ export interface Problem {
 export interface Finding {
   readonly check: string;
   readonly node: string;
-  readonly level: "ok" | "unknown" | Problem["level"];
+  readonly level: "unknown" | Problem["level"];
   readonly message?: string;
 }
 
 /** Examines one server. Throws if the server does not permit that. */
 export type Check = (server: Server) => Promise<Problem | undefined>;
 
+export const note = (message: string): Problem => ({ level: "ok", message });
 export const warning = (message: string): Problem => ({ level: "warning", message });
 export const error = (message: string): Problem => ({ level: "error", message });

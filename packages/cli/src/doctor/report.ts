@@ -1,7 +1,7 @@
 import { printable } from "../terminal/printable.ts";
 import type { Finding } from "./finding.ts";
 
-/** Returns the findings for people: a line for each check without problems, and for each problem. */
+/** Returns the findings for people: a line for each check without problems, and for each problem or note. */
 export function reportText(findings: readonly Finding[]): string {
   const checks = [...new Set(findings.map(({ check }) => check))];
   const servers = new Set(findings.map(({ node }) => node)).size;
@@ -20,7 +20,7 @@ export function reportText(findings: readonly Finding[]): string {
 function checkLines(findings: readonly Finding[], servers: number): readonly string[] {
   const nodesByProblem = new Map<string, string[]>();
   for (const { node, level, message } of findings) {
-    if (level === "ok") continue;
+    if (level === "ok" && !message) continue;
     const problem = `${level}\n${message}`;
     nodesByProblem.set(problem, [...(nodesByProblem.get(problem) ?? []), node]);
   }
