@@ -1,4 +1,8 @@
-import { encodeUtf8 } from "../../core/src/runtime/utf8.ts";
+declare const Buffer: { from(text: string): Uint8Array } | undefined;
+
+/** Jest's jsdom has no TextEncoder, and runtimes other than Node may have no Buffer. */
+const encodeUtf8 = (text: string): Uint8Array =>
+  typeof Buffer === "undefined" ? new TextEncoder().encode(text) : Buffer.from(text);
 
 /** Numbers of this length reach every slot. */
 const SUFFIX_DIGITS = 6;
