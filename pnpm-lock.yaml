@@ -227,6 +227,16 @@ importers:
         specifier: 3.0.0
         version: 3.0.0(redis@6.4.0(@opentelemetry/api@1.9.1))
 
+  packages/bun:
+    dependencies:
+      '@redlatch/driver':
+        specifier: workspace:^
+        version: link:../driver
+    devDependencies:
+      '@size-limit/preset-small-lib':
+        specifier: 12.1.0
+        version: 12.1.0(size-limit@12.1.0(jiti@2.7.0))
+
   packages/cli:
     dependencies:
       '@redlatch/core':
@@ -282,6 +292,9 @@ importers:
       '@redlatch/connection':
         specifier: workspace:^
         version: link:../connection
+      '@size-limit/preset-small-lib':
+        specifier: 12.1.0
+        version: 12.1.0(size-limit@12.1.0(jiti@2.7.0))
 
   packages/drop-in:
     dependencies:
@@ -731,9 +744,15 @@ importers:
 
   tests/runtimes:
     devDependencies:
+      '@redlatch/bun':
+        specifier: workspace:^
+        version: link:../../packages/bun
       '@redlatch/core':
         specifier: workspace:^
         version: link:../../packages/core
+      '@redlatch/driver':
+        specifier: workspace:^
+        version: link:../../packages/driver
       '@redlatch/ioredis':
         specifier: workspace:^
         version: link:../../packages/ioredis

@@ -1,0 +1,65 @@
+import { type OpenConnection, type SupervisedNode, supervisedNode } from "@redlatch/driver";
+import { type BunTlsOptions, requireRedisClient } from "./client.ts";
+import { openConnection } from "./connection.ts";
+import { readUrl } from "./url.ts";
+
+/** Options of {@link bunNode}. */
+export interface BunNodeOptions {
+  /**
+   * The name of the node in votes, events and errors. Must be unique among the nodes of a Redlock and contain no
+   * credentials.
+   *
+   * @defaultValue `host:port`, with `/db` unless it is 0, or the path of a socket
+   */
+  readonly name?: string | undefined;
+  /**
+   * The default timeout of this node for one command, in milliseconds. `nodeTimeoutMs` of the Redlock overrides it.
+   */
+  readonly timeoutMs?: number | undefined;
+  /**
+   * How many replicas have to acknowledge a lock, an extension, a fencing token or a result before it counts, so that a
+   * failover cannot lose it. Name the number of all replicas that may be promoted. While fewer answer, this node grants
+   * nothing. They get 40 % of this node's `timeoutMs`, or 200 ms without it. Needs the command WAIT.
+   *
+   * @defaultValue 0, which waits for none
+   */
+  readonly minReplicas?: number | undefined;
+  /** Bun's TLS options, or true for its defaults. A URL that begins with `rediss://` always uses TLS. */
+  readonly tls?: boolean | BunTlsOptions | undefined;
+}
+
+/**
+ * Creates a node of a Redlock that uses Bun's built-in Redis client.
+ *
+ * The node has its own connections. The first command opens one, and `node.close()` ends them all. Commands in flight
+ * when a connection is lost are rejected and never sent again.
+ *
+ * @param url - The address of one master, such as `redis://user:password@host:6379/0`. There is no default: the type
+ * allows undefined only so that you can pass an environment variable.
+ * @throws TypeError if the runtime is not Bun, or if `url` is missing or malformed.
+ * @throws TypeError or RangeError if `minReplicas` is not a whole number of at least 0.
+ * @example
+ * ```ts
+ * import { bunNode } from "@redlatch/bun";
+ * import { Redlock } from "@redlatch/core";
+ *
+ * const node = bunNode(process.env["REDIS_URL"]);
+ * const redlock = new Redlock([node]);
+ * await redlock.using("invoice:42", async (lease) => lease.assertHeld());
+ * await redlock.close();
+ * node.close();
+ * ```
+ */
+export function bunNode(url: string | undefined, options: BunNodeOptions = {}): SupervisedNode {
+  const RedisClient = requireRedisClient();
+  const { href, server, database } = readUrl(url);
+  const { name = database ? `${server}/${database}` : server, tls, ...common } = options;
+  // Without reconnection Bun resends nothing. By default it has no timeout for commands or idle connections.
+  const clientOptions = { autoReconnect: false, ...(tls && { tls }) };
+  const open: OpenConnection = (context) =>
+    openConnection(new RedisClient(href, clientOptions), database, context);
+  // Some proxies serve several servers under one address, and tell them apart by the name in the TLS handshake.
+  const { serverName, servername }: BunTlsOptions = Object(tls);
+  const address = `${server} ${serverName ?? servername ?? ""}`;
+  return Object.assign(supervisedNode(name, open, common), { address });
+}
