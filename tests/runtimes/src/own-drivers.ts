@@ -14,7 +14,9 @@ export function writeOwnDrivers(folder: string): void {
   mkdirSync(folder, { recursive: true });
   const text = readFileSync(join(repository, "docs/own-driver.md"), "utf8");
   // The test project has the separate packages.
-  const guide = text.replace(/"redlatch"/g, '"@redlatch/core"');
+  const guide = text
+    .replace(/"redlatch"/g, '"@redlatch/core"')
+    .replace(/"redlatch\//g, '"@redlatch/');
   for (const [, name = "", code = ""] of guide.matchAll(NAMED_BLOCK)) {
     const { outputText } = ts.transpileModule(code, {
       compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 },

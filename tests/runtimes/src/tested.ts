@@ -11,5 +11,5 @@ export const tested = {
   "workerd without it": ["fetch", "upstash"],
 } as const;
 
-/** Drivers in docs/own-driver.md that are tested with only one runtime. */
-export const testedOwnDrivers = { Bun: "bun", "Node 20": "glide" } as const;
+/** Drivers on `supervisedNode`, each of which is tested with only one runtime. */
+export const testedSupervisedNodes = { Bun: "bun", "Node 20": "glide" } as const;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { repository } from "../src/folders.ts";
-import { tested, testedOwnDrivers } from "../src/tested.ts";
+import { tested, testedSupervisedNodes } from "../src/tested.ts";
 
 /** The drivers as the table's head names them, in its order. */
 const COLUMNS: Readonly<Record<string, string>> = {
@@ -31,7 +31,7 @@ it("docs/choosing-an-adapter.md says which driver runs on which runtime", () => 
       .map((name) => COLUMNS[name])
       .sort(),
   ]);
-  const own: Readonly<Record<string, string>> = testedOwnDrivers;
+  const own: Readonly<Record<string, string>> = testedSupervisedNodes;
   const run = Object.entries(tested).map(([runtime, names]) => [
     runtime,
     [...names, ...(own[runtime] ? [own[runtime]] : [])].sort(),

@@ -1,11 +1,13 @@
 /// <reference types="bun" />
+import type { BunTlsOptions } from "@redlatch/bun";
 import { type Command, defineNode, type RedisNode, type SendOptions } from "@redlatch/core";
 import type { Redis as Upstash } from "@upstash/redis";
 import type { GlideClient, GlideClusterClient } from "@valkey/valkey-glide";
-import type { RedisClient } from "bun";
+import type { RedisClient, TLSOptions } from "bun";
 import type { Redis as Ioredis } from "ioredis";
 import type { RedisClientPoolType, RedisClientType } from "redis";
 import { expectTypeOf, it } from "vitest";
+import type { RedisClient as UsedClient } from "../../../packages/bun/src/client.ts";
 
 /** A function that is compiled and never called. */
 const compiled = (_: (clients: Clients) => RedisNode["send"]) => {};
@@ -66,4 +68,10 @@ it("one line makes a node of each client, at compile time", () => {
   compiled(() => (command, options) => void [command, options]);
   // @ts-expect-error a client is no function
   compiled(({ nodeRedis }) => nodeRedis);
+});
+
+it("the types that bunNode declares for Bun agree with Bun's own, at compile time", () => {
+  expectTypeOf<TLSOptions>().toExtend<BunTlsOptions>();
+  expectTypeOf<keyof BunTlsOptions>().toExtend<keyof TLSOptions>();
+  expectTypeOf<RedisClient>().toExtend<UsedClient>();
 });

@@ -1,3 +1,6 @@
-import { connectBun } from "../own-driver/bun-node.mjs";
+import { bunNode } from "@redlatch/bun";
 
-export const connect = ({ name, url }) => connectBun(name, url);
+export function connect({ url, options }) {
+  const node = bunNode(url, options);
+  return { node, close: () => node.close() };
+}

@@ -1,10 +1,11 @@
 import { Logger } from "@valkey/valkey-glide";
-import { connectGlide } from "../own-driver/glide-node.mjs";
+import { glideNode } from "../own-driver/glide-node.mjs";
 
 // Standard output is only for results.
 Logger.init("off");
 
-export function connect({ name, url }) {
-  const { hostname: host, port } = new URL(url);
-  return connectGlide(name, { addresses: [{ host, port: Number(port) }] });
+export function connect({ url }, isCluster = false) {
+  const { host: name, hostname: host, port } = new URL(url);
+  const node = glideNode(name, { addresses: [{ host, port: Number(port) }] }, isCluster);
+  return { node, close: () => node.close() };
 }

@@ -1,4 +1,5 @@
 // Compiled like a user's program, in every module resolution. Never run.
+import { bunNode } from "@redlatch/bun";
 import {
   defineNode,
   isRedlockError,
@@ -7,11 +8,20 @@ import {
   type RedisNode,
   Redlock,
 } from "@redlatch/core";
+import { supervisedNode } from "@redlatch/driver";
 
 const nodes: RedisNode[] = ["a", "b", "c"].map((name) =>
   defineNode(name, (command, { key, signal }) =>
     fetch(`https://${name}.test/${key}`, { body: command[0], signal }),
   ),
+);
+// These need the types of no client or runtime either.
+nodes.push(
+  bunNode("rediss://d.test", { tls: { ca: "certificate" }, minReplicas: 1 }),
+  supervisedNode("e", ({ signal }) => ({
+    send: (command, { key }) => fetch(`https://e.test/${key}`, { body: command[0], signal }),
+    close() {},
+  })),
 );
 const redlock = new Redlock(nodes, { ttlMs: 5_000 });
 
@@ -30,6 +40,8 @@ export async function work(): Promise<string | LeaseHandle> {
   }
 }
 
+// @ts-expect-error a connection has to have close
+supervisedNode("f", () => ({ send: async () => 1 }));
 // @ts-expect-error an option that does not exist
 redlock.acquire("a", { ttl: 5_000 });
 // @ts-expect-error the error of another code has no owner

@@ -1,6 +1,8 @@
 import { createRequire } from "node:module";
 import process from "node:process";
+import * as bun from "@redlatch/bun";
 import * as core from "@redlatch/core";
+import * as driver from "@redlatch/driver";
 import * as ioredis from "@redlatch/ioredis";
 import * as redis from "@redlatch/redis";
 import * as testing from "@redlatch/testing";
@@ -8,7 +10,7 @@ import * as conformance from "@redlatch/testing/conformance";
 import * as upstash from "@redlatch/upstash";
 
 const required = createRequire(import.meta.url)("./require.cjs");
-const imported = { core, ioredis, redis, testing, conformance, upstash };
+const imported = { core, ioredis, redis, testing, conformance, upstash, bun, driver };
 
 const exportedNames = (modules) =>
   Object.fromEntries(

@@ -5,4 +5,6 @@ module.exports = {
   testing: require("@redlatch/testing"),
   conformance: require("@redlatch/testing/conformance"),
   upstash: require("@redlatch/upstash"),
+  bun: require("@redlatch/bun"),
+  driver: require("@redlatch/driver"),
 };

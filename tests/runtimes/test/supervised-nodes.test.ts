@@ -1,0 +1,140 @@
+import { pollUntil, type RealServer, startForwarder, startServers } from "@redlatch/test-servers";
+import { conformanceCases } from "@redlatch/testing/conformance";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { playIn, reports } from "../src/matrix.ts";
+import { type Remote, type RemoteClient, startRemote } from "../src/remote.ts";
+import { bun, thisNode } from "../src/runtimes.ts";
+import { startBoth, startOneCluster } from "../src/servers.ts";
+import { testedSupervisedNodes } from "../src/tested.ts";
+
+/** Tries until the client gets a lock, and returns its key and token. A failed attempt may leave its key behind. */
+function lockSoon(client: RemoteClient): Promise<{ key: string; token: string }> {
+  const attempt = async () => {
+    const resource = crypto.randomUUID();
+    return { key: `lock:${resource}`, token: await client.acquire(resource, { waitMs: 0 }) };
+  };
+  return pollUntil("it locks", attempt, { intervalMs: 100 });
+}
+
+const countSubscribers = async (server: RealServer, channel: string) =>
+  ((await server.command("PUBSUB", "NUMSUB", channel)) as unknown[])[1];
+
+/** What becomes of the old primary, by the error with which it then refuses locks. */
+const DEMOTIONS: Record<string, (old: RealServer, next: RealServer) => Promise<unknown>> = {
+  READONLY: (old, next) => old.command("REPLICAOF", next.host, `${next.port}`),
+  NOREPLICAS: (old) => old.command("CONFIG", "SET", "min-replicas-to-write", "1"),
+  async LOADING(old) {
+    await old.command("DEBUG", "POPULATE", "2000", "key", "1024");
+    await old.command("CONFIG", "SET", "rdbcompression", "no", "key-load-delay", "50000");
+    await old.command("CONFIG", "SET", "loading-process-events-interval-bytes", "1024");
+    old.command("DEBUG", "RELOAD").catch(() => {});
+    await pollUntil("it loads", async () => /\nloading:1/.test(`${await old.command("INFO")}`));
+  },
+};
+
+describe.each([
+  { name: "bunNode", runtime: bun, driver: testedSupervisedNodes.Bun },
+  { name: "Valkey GLIDE", runtime: thisNode, driver: testedSupervisedNodes["Node 20"] },
+])("$name", ({ runtime, driver }) => {
+  describe("cases and scenarios", () => {
+    reports(startBoth, (servers) => playIn(runtime, driver, servers));
+  });
+
+  describe.concurrent("faults", () => {
+    let remote: Remote;
+    beforeAll(() => {
+      remote = startRemote(runtime, driver);
+    });
+    afterAll(() => remote.kill());
+
+    it.for(Object.keys(DEMOTIONS))(
+      "locks and subscriptions follow a failover behind one address, if the old primary answers %s",
+      async (refusal) => {
+        await using pool = await startServers(2, { args: ["--enable-debug-command", "yes"] });
+        const [old, next] = pool.servers as [RealServer, RealServer];
+        const target = { host: old.host, port: old.port };
+        await using address = await startForwarder(target);
+        const client = await remote.create([{ url: `redis://127.0.0.1:${address.port}` }]);
+        await lockSoon(client);
+        await client.subscribe("news");
+        await DEMOTIONS[refusal]!(old, next);
+        await expect(old.command("SET", "a", "1")).rejects.toThrow(refusal);
+        target.port = next.port;
+        const { key, token } = await lockSoon(client);
+        expect(await next.command("GET", key)).toBe(token);
+        await pollUntil("it subscribes again", () => countSubscribers(next, "news"));
+        await client.close();
+      },
+    );
+
+    it("a connection that was dropped in silence is replaced", async () => {
+      await using pool = await startServers(1);
+      await using path = await startForwarder(pool.servers[0]!);
+      const client = await remote.create([{ url: `redis://127.0.0.1:${path.port}` }]);
+      await lockSoon(client);
+      path.silence();
+      await expect(client.acquire("a", { waitMs: 0 })).rejects.toThrow(/no answer|timed out/);
+      const { key, token } = await lockSoon(client);
+      expect(await pool.servers[0]!.command("GET", key)).toBe(token);
+      await client.close();
+    });
+
+    it("a Redlock locks when its server is back, whether that was down at the start or died later", async () => {
+      await using pool = await startServers(1);
+      const [server] = pool.servers as [RealServer];
+      const client = await remote.create([{ url: server.url }]);
+      for (let outage = 0; outage < 2; outage++) {
+        await server.kill();
+        await expect(client.acquire("a", { waitMs: 0 })).rejects.toMatchObject({
+          code: "QUORUM_UNREACHABLE",
+        });
+        await server.restart();
+        await lockSoon(client);
+      }
+      await client.close();
+    });
+
+    it("a Redlock locks although one of three servers is down at the start, and uses it when it is back", async () => {
+      await using pool = await startServers(3);
+      const [late, other] = pool.servers as [RealServer, RealServer];
+      await late.kill();
+      const client = await remote.create(pool.servers.map(({ url }) => ({ url })));
+      await lockSoon(client);
+      await late.restart();
+      await other.kill();
+      const { key, token } = await lockSoon(client);
+      expect(await late.command("GET", key)).toBe(token);
+      await client.close();
+    });
+
+    it("the process ends after close(), although it has subscribed and servers hang or are down", async ({
+      onTestFinished,
+    }) => {
+      await using pool = await startServers(4);
+      const [healthy, hangsLater, hangs, down] = pool.servers;
+      await Promise.all([hangs!.hang(), down!.kill()]);
+      const own = startRemote(runtime, driver);
+      onTestFinished(own.kill);
+      const connected = await own.create([{ url: healthy!.url }, { url: hangsLater!.url }]);
+      await lockSoon(connected);
+      await connected.subscribe("news");
+      await hangsLater!.hang();
+      const connecting = await own.create([{ url: hangs!.url }, { url: down!.url }]);
+      for (const client of [connected, connecting]) {
+        await expect(client.acquire("a", { waitMs: 0 })).rejects.toMatchObject({
+          code: "QUORUM_UNREACHABLE",
+        });
+        await client.close();
+      }
+      expect(await own.end()).toBe(0);
+    });
+  });
+});
+
+describe("Valkey GLIDE with a cluster", () => {
+  reports(
+    startOneCluster,
+    (servers) => playIn(thisNode, "glide-cluster", servers, { casesOnly: true }),
+    conformanceCases,
+  );
+});
