@@ -49,7 +49,7 @@ const COMPILING_MS = 300_000;
 
 /** Documents whose code is compiled in another place, or in another way, than the rest. */
 const GUIDES: Readonly<Record<string, { readonly folder: string; readonly how: Compilation }>> = {
-  "docs/own-driver.md": { folder: join(root, "tests/runtimes"), how: { types: ["node", "bun"] } },
+  "docs/own-driver.md": { folder: join(root, "tests/runtimes"), how: {} },
   "docs/nestjs.md": {
     folder: join(root, "tests/nestjs"),
     how: { experimentalDecorators: true, emitDecoratorMetadata: true },
