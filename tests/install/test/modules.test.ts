@@ -59,6 +59,8 @@ it("all modules share one copy of the core, without any Redis client installed",
     import { ioredisNode } from "redlatch/ioredis";
     import { nodeRedisNode } from "redlatch/redis";
     import { upstashNode } from "redlatch/upstash";
+    import { bunNode } from "redlatch/bun";
+    import { supervisedNode } from "redlatch/driver";
     import { instrument } from "redlatch/opentelemetry";
     const redlock = new Redlock([memoryNode()]);
     instrument(redlock);
