@@ -6,7 +6,7 @@ import type { Trial } from "./trials.ts";
 interface CandidateOwner {
   /** Whether any connection will do, so that it needs no trial. */
   isInNeed(): boolean;
-  /** Another attempt may start. */
+  /** The last attempt has had its time without success. */
   onOverdue(): void;
   onSuccess(candidate: Duplicate): void;
   /** A connection could not be opened, or was lost during its trial. */
@@ -56,7 +56,6 @@ export class Candidates {
     await candidate.attempt;
     const hasPassed = candidate.isReady && !this.#owner.isInNeed() && (await run(trial, candidate));
     if (!this.#all.delete(candidate)) return;
-    if (this.isEmpty) this.#cancelOverdue();
     if (candidate.isReady && (hasPassed || this.#owner.isInNeed())) {
       this.close();
       this.#owner.onSuccess(candidate);

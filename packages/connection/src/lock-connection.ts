@@ -54,7 +54,7 @@ export class LockConnection {
     this.#fallback = new Fallback(client);
     this.#candidates = new Candidates(client, {
       isInNeed: () => !this.#current?.isReady || this.#waiting.length > 0,
-      onOverdue: () => this.#waiting.length > 0 && this.#connect(),
+      onOverdue: () => this.#isStuck(performance.now()) && this.#connect(),
       onSuccess: (candidate) => this.#adopt(candidate),
       onFailure: (candidate) => this.#noteFailure(candidate),
     });
@@ -124,8 +124,15 @@ export class LockConnection {
     if (!current?.isReady) return this.#connect() || this.#waiting.length > 0;
     if (this.#waiting.length > 0) return true;
     if (isIdle) this.#check(current, key);
-    else if (current.watched && nowMs - current.watched.sentMs > SILENCE_MS) this.#connect();
+    else if (this.#isStuck(nowMs)) this.#connect();
     return isIdle;
+  }
+
+  /** Whether commands wait for a connection, or have long been unanswered on one that is still in use. */
+  #isStuck(nowMs: number): boolean {
+    const { sentMs = nowMs } = this.#current?.watched ?? {};
+    const isSilent = nowMs - sentMs > SILENCE_MS && nowMs - this.#usedMs < IDLE_MS;
+    return isSilent || this.#waiting.length > 0;
   }
 
   #write(
@@ -158,7 +165,9 @@ export class LockConnection {
       // If the server has refused only what waits for the replicas, the script itself has run.
       if (hasRun || isRedirected) throw error;
       const redirect = (): Promise<unknown> =>
-        current.isReady ? Promise.reject(error) : this.send(command, options, name, true);
+        current.isReady || options.signal.aborted
+          ? Promise.reject(error)
+          : this.send(command, options, name, true);
       return this.#search?.then(redirect) ?? redirect();
     });
   }
@@ -175,7 +184,8 @@ export class LockConnection {
   #searchBetterServer(duplicate: Duplicate, key: string): void {
     if (this.#client.isInCluster || !duplicate.isReady) return;
     if (!this.#mayConnect() || !this.#searches.tryPass()) return;
-    this.#search = Promise.race([this.#candidates.start(tryWrite(key)), sleep(GRACE_MS)]);
+    const trial = tryWrite(key, this.#client.keyPrefix);
+    this.#search = Promise.race([this.#candidates.start(trial), sleep(GRACE_MS)]);
     this.#search.then(() => {
       this.#search = undefined;
     });

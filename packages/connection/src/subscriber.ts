@@ -106,7 +106,12 @@ export class Subscriber {
     const earlier = [...this.#channels.keys()].filter((channel) => channel !== pending);
     duplicate.attempt.then(() => {
       for (const channel of duplicate.isReady ? earlier : [])
-        if (this.#channels.has(channel)) duplicate.connection.subscribe(channel).catch(() => {});
+        if (this.#channels.has(channel))
+          duplicate.connection
+            .subscribe(channel)
+            // A message may have been missed between the two connections.
+            .then(() => onMessage(channel))
+            .catch(() => {});
     });
     this.#current = duplicate;
     return duplicate;

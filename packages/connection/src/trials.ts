@@ -1,4 +1,5 @@
 import { type Duplicate, GRACE_MS } from "./duplicate.ts";
+import { colocate } from "./hash-slot.ts";
 import { TRY_WRITE } from "./lua/scripts.generated.ts";
 import { randomSuffix } from "./random.ts";
 import { sleep } from "./timer.ts";
@@ -20,9 +21,9 @@ export function raceSilence(current: Duplicate | undefined): Trial {
   };
 }
 
-/** A new connection passes if it accepts a write beside `key`. With `minReplicas`, that includes the WAIT. */
-export function tryWrite(key: string): Trial {
-  const testKey = `${key}:${randomSuffix()}`;
+/** A new connection passes if it accepts a write in the slot of `key`. With `minReplicas`, that includes the WAIT. */
+export function tryWrite(key: string, keyPrefix: string | undefined): Trial {
+  const testKey = colocate(`${key}:${randomSuffix()}`, key, keyPrefix);
   return ({ connection }) =>
     connection.send(["EVAL", TRY_WRITE.lua, "1", testKey], testKey).then(
       () => true,

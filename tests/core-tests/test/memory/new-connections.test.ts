@@ -103,6 +103,36 @@ it("a single command gets a second attempt to connect after two seconds", async 
   expect(await reply).toBe(1);
 });
 
+it("a process with few commands goes on trying the address of a hung server, but not for ever", async () => {
+  const { address, connections, run } = startNode();
+  await run();
+  connections[0]!.server = address.server = hung;
+  const stall = async () => {
+    run();
+    await pass(3_000);
+    run();
+  };
+  await stall();
+  await pass(60_000);
+  const attempts = connections.length;
+  await pass(60_000);
+  expect(connections).toHaveLength(attempts);
+  await stall();
+  await pass(9_000);
+  address.server = healthy;
+  await pass(2_400);
+  expect(await run()).toBe(1);
+});
+
+it("a refused script is not sent again if its signal has aborted", async () => {
+  const { node, connections, run } = startNode();
+  await run();
+  connections[0]!.server = refusing(NOREPLICAS);
+  const reply = node.send(SCRIPT, { key: "lock:a", signal: AbortSignal.abort() });
+  await expect(reply).rejects.toThrow(NOREPLICAS);
+  expect(connections.map(({ scripts }) => scripts)).toEqual([2, 0]);
+});
+
 it("attempts to connect end when no command waits for them", async () => {
   const { address, connections, countOpen, run } = startNode();
   address.greet = () => NEVER;
@@ -127,12 +157,15 @@ it.each([NOREPLICAS, LOADING])(
   async (message) => {
     const { node, connections, run } = startNode();
     await run();
-    await node.subscribe?.("news", () => {});
+    const listener = vi.fn();
+    await node.subscribe?.("news", listener);
     connections[0]!.server = refusing(message);
     expect(await run()).toBe(1);
     await pass(10);
     expect(connections.filter(({ isOpen }) => isOpen)).toEqual(connections.slice(2));
     expect(connections.slice(2).flatMap(({ channels }) => channels)).toEqual(["news"]);
+    // It may have missed a message.
+    expect(listener).toHaveBeenCalledOnce();
   },
 );
 
