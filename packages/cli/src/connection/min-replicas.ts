@@ -14,7 +14,7 @@ const parseCount = integer(0, 100);
 export const addReplicaOption = (command: Command): Command =>
   command.option(
     "--min-replicas <number>",
-    "how many replicas of each server must have the lock. With all of them, a failover admits no second holder. But while fewer answer, as after a failover, no command starts and running ones are stopped (default: REDLATCH_MIN_REPLICAS, or 0)",
+    "how many replicas of each server must have the lock. If the number covers all replicas, a failover admits no second holder. But while fewer answer, as after a failover, no command starts and running ones are stopped (default: REDLATCH_MIN_REPLICAS, or 0)",
     parseCount,
   );
 

@@ -29,8 +29,11 @@ export async function checkFailover(server: Server): Promise<Problem | undefined
     minReplicas === 0
       ? "and a failover may give a lock two holders"
       : `and minReplicas is ${minReplicas}: locks keep working without one replica, but a failover to a replica that lags behind may give a lock two holders`;
-  const guard = info.get("cluster_enabled") === "1" ? "" : "use restartGuard, or ";
+  const guard =
+    info.get("cluster_enabled") === "1"
+      ? ""
+      : " restartGuard prevents it only if the old master has died.";
   return warning(
-    `${fact}, ${risk}. To prevent that, ${guard}set minReplicas to ${replicas} (--min-replicas ${replicas}) at this price: ${PRICE}. To accept the risk, add --skip failover`,
+    `${fact}, ${risk}. To prevent that, set minReplicas to ${replicas} (--min-replicas ${replicas}) at this price: ${PRICE}.${guard} To accept the risk, add --skip failover`,
   );
 }

@@ -261,11 +261,12 @@ export class Extender {
   /** A node's timeout can be longer than the rest of the lease, which then ends before any extension has failed. */
   #describeSilence(): RedlockError | undefined {
     if (!this.#undecided) return undefined;
-    const { votes, nodes } = this.#undecided;
+    const { votes, nodes, votesByNode } = this.#undecided;
     // The answers have just arrived, and the round is about to be decided.
     if (majorityAnswer(this.#undecided.tally) === "yes") return undefined;
+    const silent = this.#lease.nodeGroup.nodes.filter((_, index) => !votesByNode[index]);
     const cause = new Error(
-      "the others are slow, or this process was too busy to read their answers",
+      `no answer yet from ${silent.map(({ name }) => name).join(", ")}, or this process was too busy to read it`,
     );
     return new QuorumUnreachableError(this.#lease.resources, votes, nodes, { cause });
   }
