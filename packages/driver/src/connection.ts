@@ -1,5 +1,6 @@
 import { after, type Connection, type ConnectionEvents, hidePassword } from "@redlatch/connection";
 import type { DriverConnection, OpenConnection } from "./contract.ts";
+import { readText, toError } from "./errors.ts";
 
 const CLOSED = "the connection was closed";
 
@@ -11,7 +12,8 @@ export function connect(open: OpenConnection, events: ConnectionEvents): Connect
   let connection: DriverConnection | undefined;
   let hasEnded = false;
 
-  const fail = (cause: unknown): void => {
+  const fail = (reason: unknown): void => {
+    const cause = toError(reason);
     hidePassword(cause);
     events.onFailure(cause);
   };
@@ -20,7 +22,7 @@ export function connect(open: OpenConnection, events: ConnectionEvents): Connect
     if (hasEnded) return;
     hasEnded = true;
     // The event "close" of a socket passes a boolean.
-    const cause = Object(reason).message ? reason : new Error(`${CLOSED} unexpectedly`);
+    const cause = readText(reason) ? reason : new Error(`${CLOSED} unexpectedly`);
     if (connection) fail(cause);
     // The function is probably about to reject, with a better cause.
     else after(0, () => fail(cause));
@@ -43,7 +45,7 @@ export function connect(open: OpenConnection, events: ConnectionEvents): Connect
       const reply = Promise.resolve(send(connection));
       unanswered.add(reject);
       reply.then(resolve, reject).then(() => unanswered.delete(reject));
-    });
+    }).catch((reason) => Promise.reject(toError(reason)));
 
   const callOptional = (method: "subscribe" | "unsubscribe", channel: string): Promise<unknown> =>
     request((opened) => {
@@ -69,7 +71,7 @@ export function connect(open: OpenConnection, events: ConnectionEvents): Connect
 }
 
 /** Does not show the value, which may be a URL with a password. */
-function findMistake(value: unknown): string | undefined {
+export function findMistake(value: unknown): string | undefined {
   const missing = ["send", "close"].filter((name) => typeof Object(value)[name] !== "function");
   if (missing.length === 0) return undefined;
   const type = value === null ? "null" : typeof value;

@@ -1,6 +1,6 @@
 import { resolveReplication, Supervisor, type UserClient } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
-import { connect } from "./connection.ts";
+import { connect, findMistake } from "./connection.ts";
 import type { OpenConnection } from "./contract.ts";
 
 /** Options of {@link supervisedNode}. */
@@ -79,7 +79,7 @@ export function supervisedNode(
   let canSubscribe: boolean | undefined;
   const openAndInspect: OpenConnection = async (context) => {
     const connection = await open(context);
-    if (connection?.send !== undefined) canSubscribe ??= connection.subscribe !== undefined;
+    if (!findMistake(connection)) canSubscribe ??= typeof connection.subscribe === "function";
     return connection;
   };
   const supervisor = new Supervisor(
