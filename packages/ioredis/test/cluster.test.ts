@@ -121,30 +121,6 @@ describe.each(drivers)("a Cluster of $driver", ({ Cluster }) => {
     expect(await statistics(replicas, "commandstats")).not.toMatch(/cmdstat_(get|eval|evalsha):/);
   });
 
-  it("a subscription gets what any master publishes, even after its connection was lost", async () => {
-    const { client, node } = make();
-    await once(client, "ready");
-    const heard = vi.fn();
-    const end = await node.subscribe?.("lock:a", heard);
-    const all = [...masters, ...replicas];
-    const listeners = async (): Promise<number> => {
-      const channels = all.map((server) => server.command("PUBSUB", "CHANNELS"));
-      return (await Promise.all(channels)).flat().length;
-    };
-    for (const master of masters) {
-      for (const server of all) await server.command("CLIENT", "KILL", "TYPE", "pubsub");
-      // What the lost connection had got may be heard until then, and ioredis forgets an `unsubscribe`.
-      await pollUntil("a new subscription", listeners);
-      heard.mockClear();
-      await pollUntil("a message after the loss", async () => {
-        await master.command("PUBLISH", "lock:a", "");
-        return heard.mock.calls.length;
-      });
-    }
-    await end?.();
-    await pollUntil("nobody listens", async () => (await listeners()) === 0);
-  });
-
   it("messages about locks do not reach the user's listener", async () => {
     const { client, node } = make();
     const [ours, theirs] = [vi.fn(), vi.fn()];
@@ -154,13 +130,6 @@ describe.each(drivers)("a Cluster of $driver", ({ Cluster }) => {
     for (const channel of ["lock:a", "orders"]) await masters[0]!.command("PUBLISH", channel, "");
     await pollUntil("both messages", () => ours.mock.calls.length && theirs.mock.calls.length);
     expect(theirs.mock.calls).toEqual([["orders", ""]]);
-  });
-
-  it("a CROSSSLOT error is passed on", async () => {
-    const { node } = make();
-    expect(await outcome(send(node, ["EVAL", LOOK, "2", "a", "b"]))).toMatchObject({
-      message: expect.stringContaining("CROSSSLOT"),
-    });
   });
 
   it("a command rejects with the cause if no start-up node answers, and nothing is printed", async () => {

@@ -36,13 +36,6 @@ export function stopClock(): void {
   onTestFinished(() => void clock.mockRestore());
 }
 
-/** Sets the clock forward until the end of the test, as if nothing had been sent for a minute. */
-export function passIdleMinute(): void {
-  const now = performance.now.bind(performance);
-  const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + 60_000);
-  onTestFinished(() => void clock.mockRestore());
-}
-
 /** Makes the first node of a client, and returns the duplicate that its locks use. */
 export async function getLockDriver<T extends IoredisClient>(client: T): Promise<T> {
   const duplicate = vi.spyOn(client as unknown as Redis6, "duplicate");

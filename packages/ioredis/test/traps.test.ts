@@ -49,7 +49,6 @@ describe.each(drivers)("$driver", ({ Redis, resp3 }) => {
   });
 
   it.each([
-    { autoResendUnfulfilledCommands: true },
     { autoResendUnfulfilledCommands: false },
     { enableAutoPipelining: true },
     { enableAutoPipelining: true, autoResendUnfulfilledCommands: false },
@@ -77,15 +76,6 @@ describe.each(drivers)("$driver", ({ Redis, resp3 }) => {
     await server.resume();
     expect(await before).toBeGreaterThan(0);
     expect(await pipeline).toHaveLength(2);
-  });
-
-  it("a command stays pending on a hung server, as the core sets the timeout", async () => {
-    const { node } = await connect();
-    await server.hang();
-    const sent = send(node, ["SET", "a", "1"]);
-    expect(await outcome(sent, 200)).toBe("pending");
-    await server.resume();
-    expect(await sent).toBe("OK");
   });
 
   it("a command stays pending on a hung server even if the client has a commandTimeout", async () => {
@@ -209,13 +199,6 @@ describe.each(drivers)("$driver", ({ Redis, resp3 }) => {
   it("commands work without an offline queue, from the first one on", async () => {
     const client = closing(new Redis(server.port, { enableOfflineQueue: false }));
     expect(await send(ioredisNode(client), ["SET", "a", "1"])).toBe("OK");
-  });
-
-  it("commands use the client's database", async () => {
-    const { node } = await connect({ db: 2 });
-    await send(node, ["SET", "a", "1"]);
-    expect(await server.command("GET", "a")).toBeNull();
-    expect(node.name).toMatch(/\/2$/);
   });
 
   it("commands work while the client subscribes over RESP2, waits or is in a transaction", async () => {

@@ -183,37 +183,6 @@ describe.each(drivers)("a cluster of $driver", ({ createCluster, RESP_TYPES }) =
     await channels().toEqual([]);
   });
 
-  it("a subscription gets what any master publishes, even after its connection was lost", async () => {
-    const { client, node } = make();
-    await client.connect();
-    const heard = vi.fn();
-    const end = await node.subscribe?.("lock:a", heard);
-    for (const master of masters) {
-      heard.mockClear();
-      for (const server of [...masters, ...replicas]) {
-        await server.command("CLIENT", "KILL", "TYPE", "pubsub");
-      }
-      await pollUntil("a message after the loss", async () => {
-        await master.command("PUBLISH", "lock:a", "");
-        return heard.mock.calls.length;
-      });
-    }
-    await end?.();
-    await pollUntil("nobody listens", async () => {
-      const all = [...masters, ...replicas];
-      const channels = all.map((server) => server.command("PUBSUB", "CHANNELS"));
-      return (await Promise.all(channels)).flat().length === 0;
-    });
-  });
-
-  it("a CROSSSLOT error is passed on", async () => {
-    const { client, node } = make();
-    await client.connect();
-    expect(await outcome(send(node, ["EVAL", LOOK, "2", "a", "b"]))).toMatchObject({
-      message: expect.stringContaining("CROSSSLOT"),
-    });
-  });
-
   it("a command rejects with the cause if no root node answers", async () => {
     const { client, node } = make({}, [{ url: `redis://127.0.0.1:${await freePort()}` }]);
     client.connect().catch(() => {});

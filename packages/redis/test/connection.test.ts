@@ -1,15 +1,19 @@
-import { getEventListeners, once } from "node:events";
+import { once } from "node:events";
+import { notSent } from "@redlatch/connection";
+import { Redlock } from "@redlatch/core";
 import {
   freePort,
   outcome,
   pollUntil,
   type RealServer,
   type ServerPool,
+  startForwarder,
   startServers,
+  tcpProxy,
 } from "@redlatch/test-servers";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
 import { nodeRedisNode } from "../src/index.ts";
-import { answering, closing, drivers, pause, send, soon, stopClock } from "./drivers.ts";
+import { answering, closing, drivers, pause, send, soon } from "./drivers.ts";
 
 let pool: ServerPool;
 let server: RealServer;
@@ -25,7 +29,7 @@ beforeEach(async () => {
   await server.flush();
 });
 
-describe.each(drivers)("a client of $driver", ({ createClient }) => {
+describe.each(drivers)("a client of $driver", ({ BasicClientSideCache, createClient }) => {
   type Options = NonNullable<Parameters<typeof createClient>[0]>;
   const make = (port = server.port, options: Options = {}) => {
     const socket = { host: "127.0.0.1", port, ...soon };
@@ -46,57 +50,17 @@ describe.each(drivers)("a client of $driver", ({ createClient }) => {
       message: `not connected to 127.0.0.1:${server.port}: closed, call client.connect() first`,
       code: "NOT_SENT",
     });
+    await expect(node.subscribe?.("a", () => {})).rejects.toThrow("call client.connect()");
     expect(client.isOpen).toBe(false);
   });
 
-  it.each([{}, { disableOfflineQueue: true }])(
-    "a command waits for the connection after connect(): %o",
-    async (options) => {
-      const { client, node } = make(server.port, options);
-      const connected = client.connect();
-      expect(client.isReady).toBe(false);
-      const replies = await Promise.all(["a", "b", "c"].map((key) => send(node, ["INCR", key])));
-      expect(replies).toEqual([1, 1, 1]);
-      await connected;
-    },
-  );
-
-  it("commands are sent in the order of their calls, even if a listener to ready sends one", async () => {
-    const { client, node } = make();
-    const append = (letter: string) => send(node, ["APPEND", "a", letter]);
+  it("a command waits for the connection after connect(), even without an offline queue", async () => {
+    const { client, node } = make(server.port, { disableOfflineQueue: true });
     const connected = client.connect();
-    const sent = [append("1"), append("2")];
-    client.once("ready", () => sent.push(append("3")));
+    expect(client.isReady).toBe(false);
+    const replies = await Promise.all(["a", "b", "c"].map((key) => send(node, ["INCR", key])));
+    expect(replies).toEqual([1, 1, 1]);
     await connected;
-    await Promise.all(sent);
-    expect(await send(node, ["GET", "a"])).toBe("123");
-  });
-
-  it("a command rejects with the cause at the first refused connection", async () => {
-    stopClock();
-    const port = await freePort();
-    const { client, node } = make(port);
-    client.connect().catch(() => {});
-    const error = await outcome(send(node, ["SET", "a", "1"]));
-    expect(error).toMatchObject({
-      message: expect.stringContaining(`not connected to 127.0.0.1:${port}: `),
-      cause: { code: "ECONNREFUSED" },
-      code: "NOT_SENT",
-    });
-    // Later ones do not wait for the attempts that follow.
-    const again = await outcome(send(node, ["SET", "a", "1"]), 20);
-    expect(again).toMatchObject({ cause: { code: "ECONNREFUSED" } });
-  });
-
-  it("a command succeeds once a server is there that refused at first, and rejected ones do not run", async () => {
-    await server.kill();
-    const { client, node } = make();
-    client.connect().catch(() => {});
-    expect(await outcome(send(node, ["SET", "a", "1"]))).toBeInstanceOf(Error);
-    expect(await outcome(send(node, ["SET", "a", "1"]))).toBeInstanceOf(Error);
-    await server.restart();
-    await vi.waitUntil(() => client.isReady, { timeout: 10_000 });
-    expect(await send(node, ["GET", "a"])).toBeNull();
   });
 
   it("a command rejects with the cause if reconnectStrategy gives up", async () => {
@@ -124,82 +88,6 @@ describe.each(drivers)("a client of $driver", ({ createClient }) => {
     expect(await sent).toMatchObject({ message: expect.stringContaining("call client.connect") });
   });
 
-  it("a command whose signal aborted during the wait is never sent", async () => {
-    await server.hang();
-    const { client, node } = make();
-    client.connect().catch(() => {});
-    const controller = new AbortController();
-    const sent = send(node, ["SET", "a", "1"], controller.signal);
-    expect(await outcome(sent, 100)).toBe("pending");
-    const reason = new Error("no more");
-    controller.abort(reason);
-    await server.resume();
-    await expect(sent).rejects.toBe(reason);
-    expect(await send(node, ["GET", "a"])).toBeNull();
-  });
-
-  it("waiting commands put no listener on the signal, however many they are", async () => {
-    const { client, node } = make();
-    client.connect().catch(() => {});
-    const { signal } = new AbortController();
-    const sent = [send(node, ["GET", "a"], signal), send(node, ["GET", "b"], signal)];
-    expect(getEventListeners(signal, "abort")).toHaveLength(0);
-    await Promise.all(sent);
-  });
-
-  it("a command waits at most ten seconds for a server that accepts and never greets", async () => {
-    await server.hang();
-    const { client, node } = make();
-    client.connect().catch(() => {});
-    vi.useFakeTimers({ toFake: ["setTimeout"] });
-    try {
-      const sent = send(node, ["GET", "a"]);
-      const refused = expect(sent).rejects.toMatchObject({ code: "NOT_SENT" });
-      await vi.advanceTimersByTimeAsync(10_000);
-      await refused;
-    } finally {
-      vi.useRealTimers();
-    }
-    await server.resume();
-    await vi.waitUntil(() => client.isReady, { timeout: 10_000 });
-    expect(await send(node, ["GET", "a"])).toBeNull();
-  });
-
-  it("a command does not read the signal while the client is connected, as creating it costs more than the command", async () => {
-    const { node } = await makeReady();
-    const options = {
-      key: "a",
-      get signal(): AbortSignal {
-        throw new Error("asked for");
-      },
-    };
-    expect(await node.send(["GET", "a"], options)).toBeNull();
-  });
-
-  it("a command fails fast with the cause after the connection was lost, and succeeds after a restart", async () => {
-    const { client, node } = await makeReady();
-    await send(node, ["SET", "a", "1"]);
-    await server.kill();
-    await vi.waitUntil(() => !client.isReady, { timeout: 10_000 });
-    await vi.waitFor(async () => {
-      const error = await outcome(send(node, ["GET", "a"]), 20);
-      expect(error).toMatchObject({ cause: { code: "ECONNREFUSED" }, code: "NOT_SENT" });
-    }, 10_000);
-    await server.restart();
-    await vi.waitUntil(() => client.isReady, { timeout: 10_000 });
-    expect(await send(node, ["GET", "a"])).toBeNull();
-  });
-
-  it("after it was lost is made again at once when the server has closed it, and commands wait for it", async () => {
-    const { node } = await makeReady();
-    await server.command("CLIENT", "KILL", "TYPE", "normal");
-    const replies: unknown[] = [];
-    // The first one may still have left over the old connection. None is refused.
-    for (let i = 0; i < 3; i++) replies.push(await outcome(send(node, ["SET", "a", "1"])));
-    expect(replies).not.toContainEqual(expect.objectContaining({ code: "NOT_SENT" }));
-    expect(replies.at(-1)).toBe("OK");
-  });
-
   it("node-redis by itself would queue a command after the connection was lost, and run it later (the trap)", async () => {
     const { client } = await makeReady();
     await server.kill();
@@ -208,31 +96,6 @@ describe.each(drivers)("a client of $driver", ({ createClient }) => {
     expect(await outcome(queued, 100)).toBe("pending");
     await server.restart();
     await queued;
-  });
-
-  it.each([{}, { disableOfflineQueue: true }])(
-    "a rejected command is not executed later: %o",
-    async (options) => {
-      const { client, node } = await makeReady(server.port, options);
-      await server.kill();
-      await vi.waitUntil(() => !client.isReady, { timeout: 10_000 });
-      expect(await outcome(send(node, ["SET", "a", "1"]))).toBeInstanceOf(Error);
-      await server.restart();
-      await vi.waitUntil(() => client.isReady, { timeout: 10_000 });
-      expect(await send(node, ["GET", "a"])).toBeNull();
-    },
-  );
-
-  it("a command fails fast after the client was destroyed or closed, and succeeds again after connect()", async () => {
-    const { client, node } = await makeReady();
-    await send(node, ["GET", "a"]);
-    client.destroy();
-    const refused = { message: expect.stringContaining("call client.connect() first") };
-    expect(await outcome(send(node, ["GET", "a"]), 20)).toMatchObject(refused);
-    await client.connect();
-    expect(await send(node, ["GET", "a"])).toBeNull();
-    await client.close();
-    expect(await outcome(send(node, ["GET", "a"]), 20)).toMatchObject(refused);
   });
 
   it("the adapter never opens or closes the client, which may be closed while a server hangs", async () => {
@@ -247,40 +110,20 @@ describe.each(drivers)("a client of $driver", ({ createClient }) => {
     // It would wait for a command of its own (the trap).
     expect(await outcome(client.close(), 200)).toBeUndefined();
     expect(await sent).toMatchObject({ message: expect.stringContaining("not connected") });
-  });
-
-  it("closing the client also closes the connection for locks", async () => {
-    const { client } = await makeReady();
-    client.destroy();
-    const list = async () =>
-      String(await server.command("CLIENT", "LIST"))
-        .trim()
-        .split("\n");
-    await pollUntil("only this one is left", async () => (await list()).length === 1);
-  });
-
-  it("a client that was already ready when the node was made is used at once", async () => {
-    const { client } = await makeReady();
-    expect(await send(nodeRedisNode(client), ["SET", "a", "1"])).toBe("OK");
-  });
-
-  it("a command fails fast if the client was ready when the node was made and is lost then", async () => {
-    const { client } = await makeReady();
-    const node = nodeRedisNode(client);
-    await server.kill();
-    await vi.waitUntil(() => !client.isReady, { timeout: 10_000 });
-    expect(await outcome(send(node, ["GET", "a"]))).toMatchObject({
-      message: expect.stringContaining("not connected to"),
+    expect(await outcome(send(node, ["GET", "a"]), 20)).toMatchObject({
+      message: expect.stringContaining("call client.connect() first"),
     });
   });
 
-  it("a client has one set of listeners, however many nodes and commands there are", async () => {
-    const { client } = await makeReady();
-    const counts = () => ["ready", "error", "end"].map((event) => client.listenerCount(event));
-    const before = counts();
-    for (let i = 0; i < 50; i++) await send(nodeRedisNode(client), ["GET", "a"]);
-    expect(counts()).toEqual(before);
-    expect(before).toEqual([1, 1, 1]);
+  it("subscriptions leave the client's own cache as it is", async () => {
+    const clientSideCache = new BasicClientSideCache();
+    const { client, node } = await makeReady(server.port, { RESP: 3, clientSideCache });
+    await client.get("cached");
+    const end = await node.subscribe?.("a", () => {});
+    await end?.();
+    await server.command("CONFIG", "RESETSTAT");
+    await client.get("cached");
+    expect(String(await server.command("INFO", "commandstats"))).not.toContain("cmdstat_get:");
   });
 
   it("the listeners keep a lost connection from ending the process, and leave the user's listeners alone", async () => {
@@ -294,4 +137,74 @@ describe.each(drivers)("a client of $driver", ({ createClient }) => {
     expect(() => client.emit("error", new Error("lost"))).toThrow("lost");
     client.on("error", () => {});
   });
+});
+
+const POLLING = { timeoutMs: 30_000 };
+const RESOURCES = ["a", "b", "c", "d", "e"];
+
+describe.each(drivers)("when an endpoint of $driver moves", ({ createClient }) => {
+  async function connect(port: number) {
+    const client = closing(createClient({ RESP: 3, socket: { port } }));
+    const node = nodeRedisNode(client);
+    await client.connect();
+    await answering(node);
+    return { client, node };
+  }
+
+  it("no lock gets a second holder when the endpoint moves, and every command gets its own reply", async () => {
+    await using east = await startForwarder(server);
+    await using west = await startForwarder(server);
+    const peers = await Promise.all([connect(east.port), connect(east.port)]);
+    const held = new Set<string>();
+    const wrong: unknown[] = [];
+    let rounds = 0;
+    let isOver = false;
+    const work = peers.flatMap(({ client, node }, peer) => {
+      const redlock = new Redlock([node], { ttlMs: 60_000, nodeTimeoutMs: 10_000 });
+      return RESOURCES.map(async (resource) => {
+        while (!isOver) {
+          const value = `${peer} ${rounds++}`;
+          await redlock.tryUsing(resource, async () => {
+            if (held.has(resource)) wrong.push(`second holder of ${resource}`);
+            held.add(resource);
+            await client.set(`value of ${resource}`, value);
+            const read = await client.get(`value of ${resource}`);
+            if (read !== value) wrong.push({ value, read });
+            held.delete(resource);
+          });
+        }
+      });
+    });
+    for (const [from, to] of [
+      [east, west],
+      [west, east],
+      [east, west],
+    ] as const) {
+      const before = rounds;
+      await pollUntil("some rounds", () => rounds > before + 100, POLLING);
+      from.announceMove(to.port);
+      await pollUntil("all have moved", () => from.connections === 0, POLLING);
+    }
+    isOver = true;
+    await Promise.all(work);
+    expect(wrong).toEqual([]);
+  });
+
+  it("locks wait for a new endpoint that is not there yet", async () => {
+    await using old = await startForwarder(server);
+    await using next = await tcpProxy(server);
+    const { node } = await connect(old.port);
+    await next.refuse();
+    old.announceMove(next.port);
+    await pause(100);
+    await next.listen();
+    await pollUntil("it has moved", () => old.connections === 0, POLLING);
+    await answering(node);
+  });
+});
+
+it("an error of a host with several addresses, which has no message, is named by its code", () => {
+  const cause = Object.assign(new AggregateError([]), { code: "ECONNREFUSED" });
+  const error = notSent("localhost:6379", { isOpen: true }, cause);
+  expect(error).toMatchObject({ message: "not connected to localhost:6379: ECONNREFUSED", cause });
 });

@@ -1,3 +1,4 @@
+import { Redlock } from "@redlatch/core";
 import {
   outcome,
   type RealServer,
@@ -40,6 +41,10 @@ describe.each(drivers)("a pool of $driver", ({ createClientPool }) => {
     const client = closing(createClientPool({ socket }, options as Options));
     return { client, node: nodeRedisNode(client) };
   };
+
+  it("subscriptions are not offered over a pool, which lends its connections for one command each", () => {
+    expect(make().node.subscribe).toBeUndefined();
+  });
 
   it("a pool that was never opened or was destroyed is refused at once, with what to do", async () => {
     const { client, node } = make();
@@ -181,3 +186,26 @@ describe.each(drivers)("a pool of $driver", ({ createClientPool }) => {
     expect(await sent).toBe("OK");
   });
 });
+
+it.each(drivers)(
+  "pools of $driver migrate a list of placeholders, and pools on other servers are refused",
+  async (driver) => {
+    await using pool = await startServers(5);
+    const [ours, theirs] = [pool.servers.slice(0, 3), pool.servers.slice(2)];
+    // As version 224e1bb stores it.
+    for (const server of ours)
+      await server.command("SET", "node-list:lock:", "node-redis-1\nnode-redis-2\nnode-redis-3");
+    const acquire = async (servers: typeof ours) => {
+      const clients = servers.map(({ url }) => closing(driver.createClientPool({ url })));
+      const nodes = clients.map((client) => nodeRedisNode(client));
+      await Promise.all(clients.map((client) => client.connect()));
+      return new Redlock(nodes, { onNodeListMismatch: "refuse", nodeTimeoutMs: 5_000 }).acquire(
+        "a",
+      );
+    };
+    await acquire(ours);
+    const names = ours.map(({ host, port }) => `${host}:${port}`).sort();
+    await expect.poll(() => ours[2]?.command("GET", "node-list:lock:")).toBe(names.join("\n"));
+    await expect(acquire(theirs)).rejects.toThrow(`other clients use ${names.join(", ")}`);
+  },
+);

@@ -1,4 +1,4 @@
-import { type Command, Redlock } from "@redlatch/core";
+import { Redlock } from "@redlatch/core";
 import {
   outcome,
   type RealServer,
@@ -44,64 +44,6 @@ describe.each(drivers)("$driver", ({ driver, createClient, RESP_TYPES }) => {
     return { client, node };
   }
 
-  it.each([{}, { disableOfflineQueue: true }])(
-    "a command in flight rejects at once when the connection drops, and runs at most once: %o",
-    async (options) => {
-      const { node } = await connect(options);
-      await server.hang();
-      const command: Command = ["EVAL", INCREMENT, "1", "n"];
-      const sent = outcome(send(node, command));
-      await pause(30);
-      proxy.cut();
-      const error = await sent;
-      expect(error).toMatchObject({
-        message: expect.stringContaining("not connected to"),
-        cause: expect.any(Error),
-      });
-      // Nobody knows: what the core has to undo.
-      expect(error).not.toHaveProperty("code");
-      // Somebody may want to send it again.
-      expect(command).toEqual(["EVAL", INCREMENT, "1", "n"]);
-      await server.resume();
-      await answering(node);
-      expect(await send(node, ["EVAL", INCREMENT, "1", "m"])).toBe(1);
-      expect(Number(await send(node, ["GET", "n"]))).toBeLessThanOrEqual(1);
-    },
-  );
-
-  it("a command that was executed and whose reply was lost rejects, and runs once", async () => {
-    const { node } = await connect();
-    proxy.dropReplies(1);
-    expect(await outcome(send(node, ["EVAL", INCREMENT, "1", "n"]))).toBeInstanceOf(Error);
-    await answering(node);
-    expect(await send(node, ["GET", "n"])).toBe("1");
-  });
-
-  it("a command that was not written yet when the connection drops rejects, too, and is not written later", async () => {
-    const { node } = await connect();
-    proxy.halfOpen();
-    // More than fits into the buffers between here and the server.
-    const bulk = "x".repeat(1 << 20);
-    const filling = Array.from({ length: 30 }, () => outcome(send(node, ["SET", "bulk", bulk])));
-    const unwritten = outcome(send(node, ["INCR", "n"]));
-    await pause(50);
-    proxy.cut();
-    await proxy.heal();
-    expect(await unwritten).toMatchObject({ message: expect.stringContaining("not connected") });
-    await Promise.all(filling);
-    await answering(node);
-    expect(await send(node, ["GET", "n"])).toBeNull();
-  });
-
-  it("a command stays pending on a hung server, as the core sets the timeout", async () => {
-    const { node } = await connect();
-    await server.hang();
-    const sent = send(node, ["SET", "a", "1"]);
-    expect(await outcome(sent, 200)).toBe("pending");
-    await server.resume();
-    expect(await sent).toBe("OK");
-  });
-
   it("timeout and abortSignal would not help once a command is written to a hung server (the trap)", async () => {
     const { client } = await connect({ commandOptions: { timeout: 1_000 } });
     await server.hang();
@@ -109,18 +51,6 @@ describe.each(drivers)("$driver", ({ driver, createClient, RESP_TYPES }) => {
     const sent = client.withAbortSignal(controller.signal).set("a", "1");
     await pause(1_100);
     controller.abort();
-    expect(await outcome(sent, 50)).toBe("pending");
-    await server.resume();
-    expect(await sent).toBe("OK");
-  });
-
-  it("a command that is already written runs, even if its signal aborts", async () => {
-    const { node } = await connect();
-    await server.hang();
-    const controller = new AbortController();
-    const sent = send(node, ["SET", "a", "1"], controller.signal);
-    await pause(30);
-    controller.abort(new Error("no more"));
     expect(await outcome(sent, 50)).toBe("pending");
     await server.resume();
     expect(await sent).toBe("OK");

@@ -1,11 +1,14 @@
+import { type EventEmitter, once } from "node:events";
+import type { RedisNode } from "@redlatch/core";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
 import { type RealServer, startServers } from "@redlatch/test-servers";
 import { onTestFinished, vi } from "vitest";
 import * as ioredis from "../../../../packages/ioredis/test/drivers.ts";
 import * as redis from "../../../../packages/redis/test/drivers.ts";
+import { socketNode } from "./socket-driver.ts";
 
-export const { send } = redis;
+export const { send, answering, passIdleMinute, stopClock } = redis;
 
 /** No test may depend on a client that reconnects. */
 const late = () => 60_000;
@@ -23,6 +26,12 @@ export const adapters = [
         importNode: async () => (await import("@redlatch/ioredis")).ioredisNode(client),
         select: (database: number): Promise<unknown> => client.select(database),
         call: (name: string, ...args: string[]): Promise<unknown> => client.call(name, ...args),
+        events: client as EventEmitter,
+        async close(): Promise<void> {
+          client.disconnect();
+          await once(client, "end");
+        },
+        reopen: (): Promise<unknown> => client.connect(),
       };
     },
   })),
@@ -40,17 +49,39 @@ export const adapters = [
         select: (database: number): Promise<unknown> => client.select(database),
         call: (name: string, ...args: string[]): Promise<unknown> =>
           client.sendCommand([name, ...args]),
+        events: client as EventEmitter,
+        close: async (): Promise<void> => client.destroy(),
+        reopen: (): Promise<unknown> => client.connect(),
       };
     },
   })),
 ];
 
+const ownDriver = {
+  driver: "supervisedNode",
+  open: (url: string) => ({
+    ready: Promise.resolve<unknown>(undefined),
+    createNode(options?: IoredisNodeOptions): RedisNode {
+      const node = socketNode(url, options);
+      redis.closing({ isOpen: true, destroy: () => node.close() });
+      return node;
+    },
+  }),
+};
+
+/** Everything that has one supervised connection: the clients above, and `supervisedNode` over a bare socket. */
+export const clients = [...adapters, ownDriver].map(({ driver, open }) => ({
+  driver,
+  open,
+  connect: (url: string, options?: IoredisNodeOptions) => open(url).createNode(options),
+}));
+
+/** Without the older majors, for behaviour in which the driver plays no part. */
+export const newestClients = clients.filter(({ driver }) => !driver.endsWith(" 5"));
+
 /** Every way to reach one server by its address: the clients above, and the pools of node-redis. */
 export const clientsAndPools = [
-  ...adapters.map(({ driver, open }) => ({
-    driver,
-    connect: (url: string, options?: IoredisNodeOptions) => open(url).createNode(options),
-  })),
+  ...clients,
   ...redis.drivers.map(({ driver, createClientPool }) => ({
     driver: `a pool of ${driver}`,
     connect(url: string, options?: IoredisNodeOptions) {

@@ -1,19 +1,25 @@
 import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { ConnectionOptions } from "node:tls";
 import { type RedisNode, Redlock } from "@redlatch/core";
 import {
   lazy,
   outcome,
+  PRE_SHARED_KEY,
+  pollUntil,
   type RealServer,
   type ServerPool,
   spawnScript,
   startCluster,
   startForwarder,
   startSentinel,
+  startServers,
   type WatchedServers,
 } from "@redlatch/test-servers";
 import { afterAll, afterEach, beforeAll, describe, expect, it, type TestContext, vi } from "vitest";
-import { type ClientKind, clientKinds } from "./client-kinds.ts";
-import { send } from "./clients.ts";
+import { adapterKinds, type ClientKind, clientKinds, directly, kindsWith } from "./client-kinds.ts";
+import { answering, send } from "./clients.ts";
+import { countCalls } from "./masters.ts";
 
 let watched: WatchedServers;
 let cluster: ServerPool;
@@ -30,20 +36,27 @@ afterEach(() => {
 const QUICKLY = { interval: 5 };
 
 /** Opens a client for one test. All its connections to the master go through a forwarder of its own. */
-async function openClient({ open, isCluster }: ClientKind, { onTestFinished }: TestContext) {
-  const server = (isCluster ? cluster : watched).servers[0] as RealServer;
-  const forwarder = await startForwarder(server);
-  const client = open({
-    master: server.port,
-    via: forwarder.port,
-    sentinel: watched.sentinel.port,
-  });
+async function openClient(
+  { open, topology }: ClientKind,
+  { onTestFinished }: TestContext,
+  tls?: ConnectionOptions,
+) {
+  const server = (topology === "cluster" ? cluster : watched).servers[0] as RealServer;
+  const forwarder = await startForwarder(server, { tls: tls !== undefined });
+  const client = open(
+    {
+      master: server.port,
+      via: forwarder.port,
+      sentinel: watched.sentinel.port,
+    },
+    tls,
+  );
   onTestFinished(() => client.close().finally(forwarder.stop));
   return { server, forwarder, client };
 }
 
-async function openNode(kind: ClientKind, test: TestContext) {
-  const opened = await openClient(kind, test);
+async function openNode(kind: ClientKind, test: TestContext, tls?: ConnectionOptions) {
+  const opened = await openClient(kind, test, tls);
   await opened.client.ready;
   return { ...opened, node: opened.client.createNode() };
 }
@@ -83,7 +96,10 @@ async function waitOnce(
 const untilUnsubscribed = (server: RealServer) =>
   expect.poll(() => listIds(server, "TYPE", "pubsub"), QUICKLY).toEqual([]);
 
-const subscribing = clientKinds.filter(({ isPool }) => !isPool);
+const answers = async (node: RedisNode): Promise<boolean> =>
+  (await outcome(send(node, ["EXISTS", "nothing"]), 200)) === 0;
+
+const subscribing = kindsWith("server", "sentinel", "cluster");
 
 describe.each(subscribing)("over $kind", (kind) => {
   it("the next wait uses the same connection, which has no subscription meanwhile and ends with the client", async (test) => {
@@ -123,6 +139,101 @@ it.concurrent.for(subscribing)(
     test.expect(performance.now() - startedMs).toBeGreaterThan(1_900);
     test.expect(performance.now() - startedMs).toBeLessThan(15_000);
     forwarder.heal();
+  },
+);
+
+it.concurrent.for(clientKinds)(
+  "a silent connection is replaced, over $kind",
+  async (kind, test) => {
+    const { node, forwarder } = await openNode(kind, test);
+    await answering(node);
+    forwarder.silence();
+    test.expect(await answers(node)).toBe(false);
+    await pollUntil("it answers", () => answers(node));
+    forwarder.heal();
+  },
+);
+
+it.concurrent.for(kindsWith("server"))(
+  "$kind locks, waits and replaces a silent connection over TLS",
+  async (kind, test) => {
+    const { node, server, forwarder } = await openNode(kind, test, PRE_SHARED_KEY);
+    const keys = Array.from({ length: 50 }, () => crypto.randomUUID());
+    // Twice, because ioredis gets those of the second time in one piece.
+    for (const count of [1, 2]) {
+      const replies = await Promise.all(keys.map((key) => send(node, ["INCR", key])));
+      test.expect(new Set(replies)).toEqual(new Set([count]));
+    }
+    const resource = crypto.randomUUID();
+    const [holder, waiter] = [0, 1].map(() => new Redlock([node], { nodeTimeoutMs: 5_000 }));
+    const lease = await holder!.acquire(resource);
+    const waiting = waiter!.using(resource, { waitMs: 60_000 }, () => "next");
+    const readChannels = () => server.command("PUBSUB", "CHANNELS", `*${resource}*`);
+    await test.expect.poll(readChannels).not.toEqual([]);
+    await lease.release();
+    test.expect(await waiting).toBe("next");
+    forwarder.silence();
+    test.expect(await answers(node)).toBe(false);
+    await pollUntil("it answers", () => answers(node));
+    forwarder.heal();
+  },
+);
+
+const newestKinds = kindsWith("server").filter(({ isNewest }) => isNewest);
+
+it.concurrent.for(newestKinds)(
+  "the keys that a silent connection sets after it was replaced are released, over $kind",
+  async ({ open }, { expect, onTestFinished }) => {
+    await using pool = await startServers(1);
+    const server = pool.servers[0] as RealServer;
+    await using forwarder = await startForwarder(server);
+    const client = open(directly(forwarder));
+    onTestFinished(client.close);
+    const node = client.createNode();
+    // The timeout is longer than the replacement takes. The list of nodes would stay on the server.
+    const options = { nodeTimeoutMs: 8_000, onNodeListMismatch: "ignore" } as const;
+    const redlock = new Redlock([node], { ...options, ttlMs: 60_000, waitMs: 0 });
+    await Promise.all([client.ready, redlock.using("before", () => {})]);
+    const { connections } = forwarder;
+    forwarder.silence();
+    const late = ["a", "b", "c"].map((name) => outcome(redlock.acquire(name), 60_000));
+    await pollUntil("it answers", () => answers(node));
+    // So the releases go over the new connection, and the keys are set after them.
+    for (const attempt of late) expect(await attempt).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+    // From here on it repeats no release by itself.
+    await redlock.close({ graceMs: 0 });
+    expect(await server.command("DBSIZE")).toBe(0);
+    const before = await countCalls(server, "set");
+    forwarder.heal();
+    await expect.poll(() => countCalls(server, "set")).toBe(before + late.length);
+    await expect.poll(() => forwarder.connections).toBe(connections);
+    await expect.poll(() => server.command("DBSIZE")).toBe(0);
+  },
+);
+
+it.concurrent.for(kindsWith("server"))(
+  "a silent connection is kept while its server hangs, and takes a limited number of commands, over $kind",
+  async ({ open }, { expect, onTestFinished }) => {
+    await using pool = await startServers(1);
+    const server = pool.servers[0] as RealServer;
+    const client = open(directly(server));
+    onTestFinished(client.close);
+    const node = client.createNode();
+    await Promise.all([client.ready, answering(node)]);
+    await server.hang();
+    const sent: Promise<unknown>[] = [];
+    const isRefused = async () => {
+      for (let i = 0; i < 100; i++) sent.push(send(node, ["INCR", "n"]).catch((error) => error));
+      return (await outcome(sent.at(-1)!, 100)) !== "pending";
+    };
+    await pollUntil("commands are refused", isRefused);
+    expect(await sent.at(-1)).toMatchObject({ code: "NOT_SENT" });
+    await server.resume();
+    const executed = (await Promise.all(sent)).filter((reply) => typeof reply === "number");
+    // Each has run once, in the order of the calls.
+    expect(executed).toEqual(executed.map((_, index) => index + 1));
+    expect(executed.length).toBeGreaterThan(1_000);
+    expect(await send(node, ["GET", "n"])).toBe(String(executed.length));
   },
 );
 
@@ -200,22 +311,48 @@ describe("the idle connection for subscriptions", () => {
   });
 });
 
-it("no connection of any adapter keeps the process alive", async () => {
-  const ports = [watched.servers[0].port, watched.sentinel.port, cluster.servers[0]?.port];
-  const script = new URL("fixtures/keep-connections.ts", import.meta.url);
-  const child = spawnScript(script, ports.map(String));
-  const exit = once(child, "exit");
-  const [output] = await Promise.race([once(child.stdout, "data"), exit]);
-  expect(String(output)).toContain("idle");
-  const end = await outcome(exit, 15_000);
-  child.kill("SIGKILL");
-  expect(end).toEqual([0, null]);
+/** Starts a program of the folder `fixtures`. It proceeds to its next step at SIGUSR2. */
+async function startProgram(name: string, ports: readonly number[], test: TestContext) {
+  const child = spawnScript(new URL(`fixtures/${name}.ts`, import.meta.url), ports.map(String));
+  test.onTestFinished(() => void child.kill("SIGKILL"));
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
+  const end = once(child, "close");
+  const says = (word: string) =>
+    test.expect.poll(() => output, { timeout: 90_000 }).toContain(word);
+  return { says, end, proceed: () => child.kill("SIGUSR2") };
+}
+
+it.concurrent("no connection of any adapter keeps the process alive", async (test) => {
+  const ports = [watched.servers[0].port, watched.sentinel.port, cluster.servers[0]!.port];
+  const { says, end } = await startProgram("keep-connections", ports, test);
+  await says("idle");
+  test.expect(await outcome(end, 15_000)).toEqual([0, null]);
+});
+
+it.concurrent("a process ends soon after it has closed its clients, even if servers hang or were killed", async (test) => {
+  await using pool = await startServers(5);
+  await using hanging = await startCluster(1);
+  const [hung, killed, ...healthy] = pool.servers as [RealServer, RealServer, ...RealServer[]];
+  const ports = [...hanging.servers, ...pool.servers].map(({ port }) => port);
+  for (const server of healthy) await server.command("SET", "lock:taken", "by another");
+  const { says, end, proceed } = await startProgram("close-clients", ports, test);
+  await says("holding");
+  await Promise.all([hanging.servers[0]!.hang(), hung.hang(), killed.kill()]);
+  proceed();
+  const readWaiters = () => healthy[0]!.command("PUBSUB", "CHANNELS", "lock:taken:line*");
+  await test.expect.poll(readWaiters).toHaveLength(kindsWith("server").length);
+  // Long enough for further attempts to connect.
+  await sleep(1_000);
+  proceed();
+  await says("closed");
+  test.expect(await outcome(end, 15_000)).toEqual([0, null]);
 });
 
 describe.each([true, false])("behind a lazy Proxy (binds methods: %s)", (binds) => {
   const wrap = <Client extends object>(client: Client) => lazy(() => client, binds);
 
-  it.concurrent.for(clientKinds)(
+  it.concurrent.for(adapterKinds)(
     "$kind locks and subscribes, and the connections end with it",
     async (kind, test) => {
       const { server, client, forwarder } = await openClient(kind, test);
@@ -228,7 +365,7 @@ describe.each([true, false])("behind a lazy Proxy (binds methods: %s)", (binds) 
       });
       const ids = await Promise.all(nodes.map((node) => send(node, ["CLIENT", "ID"])));
       test.expect(ids[0]).toBe(ids[1]);
-      if (!kind.isPool) await hearMessage(nodes[0]!, server);
+      if (kind.topology !== "pool") await hearMessage(nodes[0]!, server);
       await client.close();
       await test.expect.poll(() => forwarder.connections, QUICKLY).toBe(0);
     },
