@@ -16,6 +16,8 @@ const SUPPORTED = {
   redis: "^5.11.0 || ^6.0.0",
   "@upstash/redis": "^1.20.0",
 };
+/** The tests that all adapters share. They import the drivers from the adapters' folders. */
+const SHARED_TESTS = "tests/core-tests/test/adapters";
 const PICK = { newest: -1, oldest: 0 };
 
 /**
@@ -73,7 +75,8 @@ await main(async () => {
     writeFileSync(path, JSON.stringify(manifest, null, 2));
     return drivers.length > 0;
   });
-  const selection = tested.flatMap((adapter) => ["--filter", `@redlatch/${adapter}...`]);
+  const packages = [...tested, "core-tests"];
+  const selection = packages.flatMap((name) => ["--filter", `@redlatch/${name}...`]);
   // If only some packages are installed, pnpm ignores .pnpmfile.cjs, which allows an old Node version for one
   // benchmark.
   const flags = ["--no-frozen-lockfile", "--config.engine-strict=false"];
@@ -88,8 +91,11 @@ await main(async () => {
   ];
   output("pnpm", install, { cwd: copy, env });
 
-  const projects = tested.flatMap((adapter) => ["--project", adapter]);
-  return run("pnpm", ["exec", "vitest", "run", ...projects, ...vitestArguments], {
+  const projects = packages.flatMap((name) => ["--project", name]);
+  // vitest runs the files that match any filter, so a filter of the caller has to replace these.
+  const hasFilter = vitestArguments.length > 0 && !vitestArguments[0].startsWith("-");
+  const folders = hasFilter ? [] : [...tested.map((name) => `packages/${name}/test`), SHARED_TESTS];
+  return run("pnpm", ["exec", "vitest", "run", ...projects, ...folders, ...vitestArguments], {
     cwd: copy,
     env,
   });
