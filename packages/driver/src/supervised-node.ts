@@ -10,7 +10,13 @@ export interface SupervisedNodeOptions {
    */
   readonly timeoutMs?: number | undefined;
   /**
-   * How many replicas have to acknowledge a lock before it counts, as in the adapters for ioredis and node-redis.
+   * How many replicas have to acknowledge a lock, an extension, a fencing token or a result before it counts. If the
+   * number covers all replicas, including those with priority 0, a failover never gives a lock two holders.
+   *
+   * The price: while fewer replicas answer, this node grants and extends nothing, so held leases expire. If the number
+   * covers all replicas, that happens after each failover and during each replica's maintenance.
+   *
+   * Replicas get 40 % of this node's `timeoutMs`, or 200 ms without it. Needs the command WAIT.
    *
    * @defaultValue 0, which waits for none
    */
