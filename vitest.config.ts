@@ -4,12 +4,34 @@ import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defaultExclude, defineConfig } from "vitest/config";
 import { listModules, listRedlatchModules, toAliases } from "./scripts/workspace.mjs";
+import { bundleOf, bundlePackages } from "./tests/bundle-packages.ts";
 
 const fromRoot = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 // Tests run against the sources, so that a change needs no build first. The built packages are
 // checked by the packaging tasks and, in every runtime, by tests/runtimes.
-const alias = toAliases([...listModules(), ...listRedlatchModules()]);
+const MODULES = [...listModules(), ...listRedlatchModules()];
+
+/**
+ * The large packages, which are imported as bundles, except in the projects listed here. Those also import single files
+ * of the package, and would get a second copy of its classes.
+ */
+const BUNDLED_EXCEPT_IN = {
+  "packages/core/": ["core", "drop-in", "redis-semaphore"],
+  "packages/testing/": ["testing"],
+};
+
+function listAliases(project: string) {
+  const isBundled = (source: string) =>
+    Object.entries(BUNDLED_EXCEPT_IN).some(
+      ([folder, except]) => source.startsWith(fromRoot(folder)) && !except.includes(project),
+    );
+  return toAliases(
+    MODULES.map((module) =>
+      isBundled(module.source) ? { ...module, source: bundleOf(module.source) } : module,
+    ),
+  );
+}
 
 /** The files that `npm test` runs, from each project's folder `test`. `npm run test:full` runs all others. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {
@@ -65,7 +87,8 @@ const project = (
   folder: string,
   { name = basename(folder), files = "**/*", except = [], ...options }: ProjectOptions = {},
 ) => ({
-  resolve: { alias },
+  plugins: [bundlePackages],
+  resolve: { alias: listAliases(name) },
   test: {
     name,
     root: fromRoot(folder),

@@ -1,0 +1,39 @@
+import { dirname, resolve } from "node:path";
+import { build } from "esbuild";
+import type { Plugin } from "vitest/config";
+
+const SUFFIX = ".bundle.js";
+
+/** Returns the name under which `bundlePackages` serves a module together with the files that it imports. */
+export const bundleOf = (source: string): string => source + SUFFIX;
+
+/**
+ * A Vite plugin that bundles a module from its sources when a test imports it. Other packages stay imports.
+ *
+ * Vitest loads each file separately, and makes each use of an import the call of a getter. With bundles, a test file
+ * starts in half the time, and a simulation takes a third less.
+ */
+export const bundlePackages: Plugin = {
+  name: "bundle packages",
+  enforce: "pre",
+  resolveId: (id) => (id.endsWith(SUFFIX) ? id : undefined),
+  async load(id) {
+    if (!id.endsWith(SUFFIX)) return undefined;
+    const { outputFiles, metafile } = await build({
+      entryPoints: [id.slice(0, -SUFFIX.length)],
+      absWorkingDir: dirname(id),
+      outfile: id,
+      write: false,
+      bundle: true,
+      packages: "external",
+      format: "esm",
+      target: "node20",
+      sourcemap: "external",
+      sourcesContent: false,
+      metafile: true,
+    });
+    for (const file of Object.keys(metafile.inputs)) this.addWatchFile(resolve(dirname(id), file));
+    const read = (path: string) => outputFiles.find((file) => file.path === path)!.text;
+    return { code: read(id), map: read(`${id}.map`) };
+  },
+};
