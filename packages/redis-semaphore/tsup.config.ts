@@ -5,8 +5,8 @@ export default defineConfig({
   // One format, so that `import` and `require` give the same classes.
   format: ["cjs"],
   target: "es2022",
-  // The task `types` checks them.
-  dts: { compilerOptions: { noCheck: true } },
+  // `pnpm check` checks the types. Writing them needs only the smallest library.
+  dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
   clean: true,
   sourcemap: true,
   // The engine comes from the core's sources. Its build would be a second copy.
