@@ -22,7 +22,8 @@ export default defineConfig({
   head: [["link", { rel: "icon", type: "image/svg+xml", href: `${basePath}icon.svg` }]],
 
   srcDir: inRepository(),
-  srcExclude: [...excludedFiles],
+  // Hidden folders have no pages, but VitePress would still read all their entries.
+  srcExclude: [...excludedFiles, "**/.*/**"],
   rewrites: pageOf,
   outDir: inSite("dist"),
   cacheDir: inSite(".cache"),
