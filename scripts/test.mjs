@@ -31,7 +31,8 @@ const TIERS = {
     "git history": requireHistory,
     programs: () => ensurePrograms(),
     dependencies: () => install([]),
-    "build, types, packaging": () => turbo("build", "types", "packaging"),
+    "build and packaging": () => turbo("build", "packaging"),
+    types: () => pnpm("exec", "node", "scripts/check-types.mjs"),
     "public API": () => pnpm("exec", "node", "scripts/api-report.mjs"),
     "unused code": () => pnpm("exec", "knip"),
     tests: runTests,
@@ -40,10 +41,14 @@ const TIERS = {
 
 let environment;
 
-async function pnpm(...args) {
+async function runPnpm(args, variables) {
   environment ??= { ...environmentWithTools(), REDLATCH_TIER: tier };
-  const code = await run("pnpm", args, { cwd: root, env: environment });
+  const code = await run("pnpm", args, { cwd: root, env: { ...environment, ...variables } });
   if (code !== 0) throw new Failure(`exit code ${code}`);
+}
+
+function pnpm(...args) {
+  return runPnpm(args, {});
 }
 
 function inPipe(...options) {
@@ -58,7 +63,8 @@ function install(filters) {
 
 function turbo(...args) {
   const quiet = ["--output-logs=errors-only", "--no-update-notifier"];
-  return pnpm("exec", "turbo", "run", ...args, ...quiet);
+  // The tasks download nothing, and Node 20 would parse these certificates in each of their many processes.
+  return runPnpm(["exec", "turbo", "run", ...args, ...quiet], { NODE_EXTRA_CA_CERTS: "" });
 }
 
 function requireHistory() {
