@@ -4,8 +4,8 @@ export default defineConfig({
   entry: ["src/index.ts"],
   format: ["esm", "cjs"],
   target: "es2022",
-  // The task `types` checks them.
-  dts: { compilerOptions: { noCheck: true } },
+  // `pnpm check` checks the types. Writing them needs only the smallest library.
+  dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
   clean: true,
   sourcemap: true,
 });
