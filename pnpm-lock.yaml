@@ -324,9 +324,6 @@ importers:
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../../tests/test-servers
-      '@redlatch/testing':
-        specifier: workspace:^
-        version: link:../testing
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
         version: 12.1.0(size-limit@12.1.0(jiti@2.7.0))
@@ -392,9 +389,6 @@ importers:
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../../tests/test-servers
-      '@redlatch/testing':
-        specifier: workspace:^
-        version: link:../testing
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
         version: 12.1.0(size-limit@12.1.0(jiti@2.7.0))
