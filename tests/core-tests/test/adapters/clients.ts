@@ -61,6 +61,7 @@ const ownDriver = {
   driver: "supervisedNode",
   open: (url: string) => ({
     ready: Promise.resolve<unknown>(undefined),
+    call: undefined,
     createNode(options?: IoredisNodeOptions): RedisNode {
       const node = socketNode(url, options);
       redis.closing({ isOpen: true, destroy: () => node.close() });

@@ -114,7 +114,8 @@ describe.each(clients)("while $driver connects", ({ connect }) => {
 
   it("a server that never greets is reported as still connecting, with a question about TLS", async () => {
     proxy.halfOpen();
-    const redlock = new Redlock([connect(proxy.url, { timeoutMs: 50 })]);
+    // Without a database to select, ioredis 5.0 sends no greeting, and counts as connected.
+    const redlock = new Redlock([connect(`${proxy.url}/1`, { timeoutMs: 50 })]);
     expect(await outcome(redlock.acquire("a", { waitMs: 0 }))).toMatchObject({
       code: "QUORUM_UNREACHABLE",
       message: expect.stringMatching(/no answer within 50 ms: still connecting.*TLS/),
@@ -123,7 +124,7 @@ describe.each(clients)("while $driver connects", ({ connect }) => {
 
   it("a server that hangs up because it expects TLS is reported with that question, too", async () => {
     await using forwarder = await startForwarder(server, { tls: true });
-    expect(await acquireOnce(connect(`redis://127.0.0.1:${forwarder.port}`))).toMatchObject({
+    expect(await acquireOnce(connect(`redis://127.0.0.1:${forwarder.port}/1`))).toMatchObject({
       message: expect.stringMatching(/not connected to .*\. Do both ends use TLS, or neither\?$/),
     });
   });
@@ -238,11 +239,14 @@ describe.each(newestClients)("while commands wait for $driver", ({ connect }) =>
 });
 
 describe.each(clients)("when a connection of $driver breaks", ({ open }) => {
-  /** Also waits for the user's client, so that a fault does not hit its greeting instead of our command. */
+  /** Also waits for the user's client, so that a fault hits our command and none of its own. */
   async function connected(url = proxy.url): Promise<RedisNode> {
-    const { ready, createNode } = open(url);
+    const { ready, createNode, call } = open(url);
     const node = createNode();
-    await Promise.all([ready, answering(node)]);
+    await ready;
+    await answering(node);
+    // At its first command, the adapter for node-redis asks the user's connection for its database.
+    await call?.("PING");
     return node;
   }
 
