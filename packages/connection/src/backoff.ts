@@ -6,7 +6,7 @@ export class Backoff {
   #lastMs = -Infinity;
 
   /** The pause doubles from `firstMs` to `maxMs`, and starts anew after a quiet time. */
-  constructor(firstMs: number, maxMs = firstMs) {
+  constructor(firstMs: number, maxMs: number = firstMs) {
     this.#firstMs = firstMs;
     this.#maxMs = maxMs;
   }

@@ -58,7 +58,7 @@ export const notReplicated = (message: string, options?: ErrorOptions): Error =>
 
 /** Whether a replica has refused a command, before that could change anything. */
 export const isReplica = (error: unknown): boolean =>
-  /You can't write against|MASTERDOWN |Link with MASTER is down/.test(describe(error));
+  /You can't write against|MASTER is down/.test(describe(error));
 
 /**
  * Whether the server cannot store locks at the moment. It may be an old primary, or the only one and about to recover.
