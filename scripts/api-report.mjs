@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { Extractor, ExtractorConfig } from "@microsoft/api-extractor";
+import { CompilerState, Extractor, ExtractorConfig } from "@microsoft/api-extractor";
 import { Failure, main } from "./command.mjs";
 import { inRepository, readJson, root } from "./repository.mjs";
 
@@ -36,10 +36,8 @@ function entryPoints(folder) {
     }));
 }
 
-/** Writes the report of an entry point's names and types. */
-function reportApi({ folder, types }) {
-  mkdirSync(temporary, { recursive: true });
-  const configuration = ExtractorConfig.prepare({
+function configure({ folder, types }) {
+  return ExtractorConfig.prepare({
     packageJsonFullPath: join(folder, "package.json"),
     configObjectFullPath: undefined,
     configObject: {
@@ -66,14 +64,20 @@ function reportApi({ folder, types }) {
       },
     },
   });
-  const { succeeded } = Extractor.invoke(configuration, {
+}
+
+/** Writes the report of an entry point's names and types. */
+function reportApi(entry, compilerState) {
+  mkdirSync(temporary, { recursive: true });
+  const { succeeded } = Extractor.invoke(configure(entry), {
+    compilerState,
     localBuild: true,
     messageCallback: (message) => {
       // Hides messages about temporary files.
       if (message.logLevel !== "error") message.handled = true;
     },
   });
-  if (!succeeded) throw new Failure(`API Extractor failed for ${types}`);
+  if (!succeeded) throw new Failure(`API Extractor failed for ${entry.types}`);
   const report = readFileSync(join(temporary, "report.public.api.md"), "utf8");
   // The report repeats some comments, which programs do not depend on.
   return withoutInternals(report.replace(COMMENTS, ""));
@@ -99,10 +103,14 @@ await main(async () => {
   const folders = readdirSync(inRepository("packages")).map((name) =>
     inRepository("packages", name),
   );
+  const entries = folders.flatMap(entryPoints);
+  // One program for all, so that the compiler reads its libraries once.
+  const additionalEntryPoints = entries.map(({ types }) => types);
+  const compilerState = CompilerState.create(configure(entries[0]), { additionalEntryPoints });
   const changed = [];
-  for (const entry of folders.flatMap(entryPoints)) {
+  for (const entry of entries) {
     const { report } = entry;
-    const text = reportApi(entry);
+    const text = reportApi(entry, compilerState);
     if (existsSync(report) && readFileSync(report, "utf8") === text) continue;
     changed.push(relative(root, report));
     if (!writes) continue;
