@@ -34,11 +34,9 @@ export function cycles(harness: Harness, usual: number, { workers = 64, servers 
       ];
       expect(cycles).toBeGreaterThanOrEqual(count);
       expect(left).toEqual({ listeners: 0, timers: 0, active: 0, warnings: [], lost: 0 });
-      // From 20 % on, and from 1,000 cycles: before, code is compiled and pools grow.
-      const steady = heapBytes.slice(heapBytes.length * Math.max(0.2, 1_000 / cycles));
-      const growth = slope(steady) * steady.length;
+      const growth = slope(heapBytes) * heapBytes.length;
       // One small object per cycle exceeds this within 20,000 cycles.
-      expect(growth).toBeLessThan(0.05 * (steady[0] as number));
+      expect(growth).toBeLessThan(0.05 * (heapBytes[0] as number));
       await bed.expectNothingLeft();
     });
   });
