@@ -121,7 +121,10 @@ export default defineConfig({
     onConsoleLog: (log) => !log.startsWith("[redlatch]"),
     projects: [
       ...foldersIn("packages").map((folder) => project(folder)),
-      project("tests/core-tests", { except: [IN_MEMORY] }),
+      project("tests/core-tests", {
+        except: [IN_MEMORY],
+        globalSetup: fromRoot("tests/core-tests/test/released-version/create-folder.ts"),
+      }),
       project("tests/core-tests", { name: "core-tests-memory", files: IN_MEMORY }),
       project("tests/test-servers"),
       project("tests/nestjs"),

@@ -1,15 +1,12 @@
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdtempSync, renameSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
-import { afterAll, beforeAll } from "vitest";
+import { inject } from "vitest";
 import { listModules, toAliases } from "../../../../scripts/workspace.mjs";
-import { extractRelease, RELEASES, repository, type Version } from "./releases.ts";
+import { extractRelease, repository, type Version } from "./releases.ts";
 
-/** Inside this package, so that the programs find the Redis clients. */
-const cache = fileURLToPath(new URL("../../.cache/released-version", import.meta.url));
-
-/** Each method returns a path. Programs are built at their first use. */
+/** Each method returns a path. Releases are extracted, and programs built, at their first use. */
 export interface Builds {
   /** The folder with the files of a version. */
   checkout(version: Version): string;
@@ -19,25 +16,23 @@ export interface Builds {
   command(version: Version): string;
 }
 
-/** Extracts all releases before the tests of a file, and deletes them afterwards. */
+/** Gives access to the releases and programs that all files of a run share. */
 export function useBuilds(): Builds {
-  let folder: string;
-  const checkout = (version: Version): string =>
-    version === "current" ? repository : join(folder, version);
+  const folder = inject("releasesFolder");
 
-  beforeAll(() => {
-    mkdirSync(cache, { recursive: true });
-    folder = mkdtempSync(join(cache, "builds-"));
-    for (const release of RELEASES) extractRelease(release, checkout(release));
-    // The command reads its version from the folder above it.
-    cpSync(join(repository, "packages/cli/package.json"), join(folder, "package.json"));
-  });
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  function checkout(version: Version): string {
+    if (version === "current") return repository;
+    return createOnce(join(folder, version), (draft) => extractRelease(version, draft));
+  }
 
   function build(version: Version, source: string): string {
-    const outfile = join(folder, version, `${basename(source, ".ts")}.mjs`);
-    if (!existsSync(outfile)) bundle(source, checkout(version), outfile);
-    return outfile;
+    const name = basename(source, ".ts");
+    const built = createOnce(join(folder, `${version}-${name}`), (draft) => {
+      // The command reads its version from the folder above it.
+      cpSync(join(repository, "packages/cli/package.json"), join(draft, "package.json"));
+      bundle(source, checkout(version), join(draft, "dist", `${name}.mjs`));
+    });
+    return join(built, "dist", `${name}.mjs`);
   }
   return {
     checkout,
@@ -45,6 +40,20 @@ export function useBuilds(): Builds {
       build(version, fileURLToPath(new URL(`programs/${name}.ts`, import.meta.url))),
     command: (version) => build(version, join(checkout(version), "packages/cli/src/main.ts")),
   };
+}
+
+/** Fills a folder unless it exists. It appears only when it is complete, because other files run at the same time. */
+function createOnce(folder: string, fill: (draft: string) => void): string {
+  if (existsSync(folder)) return folder;
+  const draft = mkdtempSync(`${folder}-draft-`);
+  fill(draft);
+  try {
+    renameSync(draft, folder);
+  } catch (error) {
+    // Another file may have been faster.
+    if (!existsSync(folder)) throw error;
+  }
+  return folder;
 }
 
 /** The Redis clients are CommonJS, and require modules of Node. */
