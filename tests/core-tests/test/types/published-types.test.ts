@@ -30,6 +30,21 @@ const RESOLUTIONS: readonly Resolution[] = [
   ["bundler", ts.ModuleKind.ESNext, ts.ModuleResolutionKind.Bundler],
 ];
 
+/** The compiler's libraries, which are most of its work, are parsed once. */
+const libraries = new Map<string, ts.SourceFile | undefined>();
+
+function createHost(options: ts.CompilerOptions): ts.CompilerHost {
+  const host = ts.createCompilerHost(options);
+  return {
+    ...host,
+    getSourceFile(path, ...rest) {
+      if (!/\/lib\.[\w.]+\.d\.ts$/.test(path)) return host.getSourceFile(path, ...rest);
+      if (!libraries.has(path)) libraries.set(path, host.getSourceFile(path, ...rest));
+      return libraries.get(path);
+    },
+  };
+}
+
 /** What the compiler says of the code, as a module of either kind, and of the declarations of ours that it reads. */
 function findFaults(
   code: string,
@@ -38,7 +53,7 @@ function findFaults(
 ): string[] {
   const paths = ["user.mts", "user.cts"].map((file) => join(project, file));
   for (const path of paths) writeFileSync(path, code);
-  const program = ts.createProgram(paths, {
+  const options: ts.CompilerOptions = {
     strict: true,
     exactOptionalPropertyTypes: true,
     skipLibCheck: false,
@@ -48,7 +63,8 @@ function findFaults(
     module,
     moduleResolution,
     noEmit: true,
-  });
+  };
+  const program = ts.createProgram(paths, options, createHost(options));
   // TypeScript's own libraries are not ours to check, and large.
   const files = program
     .getSourceFiles()
