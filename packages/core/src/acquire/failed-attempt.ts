@@ -1,5 +1,6 @@
 import { decideVerdict, findHolder, type Holder, lossReason, quorumSize } from "../base/tally.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
+import { nameKeyOnNode } from "../nodes/node-group.ts";
 import { isConnectionLost } from "../nodes/run-script.ts";
 import type { Broadcast } from "../quorum/broadcast.ts";
 import type { PreviousAttempt } from "../quorum/previous-attempt.ts";
@@ -100,12 +101,10 @@ function lacksOnlyConnections(votes: readonly Vote[], nodes: number): boolean {
   return others.length < causes.length && nodes - others.length >= quorumSize(nodes);
 }
 
-/** Whether the nodes name a holder, and only such whose keys this Redlock is still trying to release. */
+/** Whether the nodes name a holder, and only such whose keys this Redlock has failed to release. */
 function areAllReleasing(votes: readonly Vote[], releasing: ReadonlySet<string>): boolean {
-  const holders = votes.flatMap((vote) =>
-    vote.outcome === "denied" && !vote.free ? [vote.token] : [],
+  const keys = votes.flatMap((vote) =>
+    vote.outcome === "denied" && !vote.free ? nameKeyOnNode(vote.node, vote.token) : [],
   );
-  return (
-    holders.length > 0 && holders.every((token) => token !== undefined && releasing.has(token))
-  );
+  return keys.length > 0 && keys.every((key) => releasing.has(key));
 }

@@ -14,11 +14,14 @@ export interface NodeGroup extends Surroundings {
   /** In the order of the nodes. */
   readonly health: readonly NodeHealth[];
   readonly identities: ServerIdentities;
-  /** The tokens whose release is being repeated. Their keys may still exist, but nobody holds them. */
+  /** The keys that a failed command may have left on a node, by `nameKeyOnNode`. Nobody holds them. */
   readonly releasing: Set<string>;
   /** Whether a majority of the nodes executes commands in the order in which they were sent. */
   readonly isOrdered: boolean;
 }
+
+export const nameKeyOnNode = (node: string, token: string | undefined): string =>
+  `${token} ${node}`;
 
 export function createNodeGroup(
   nodes: readonly RedisNode[],

@@ -2,7 +2,7 @@ import type { RedisNode } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings, voteTimeoutMs } from "../base/settings.ts";
 import type { Vote } from "../base/vote.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
-import type { NodeGroup } from "../nodes/node-group.ts";
+import { type NodeGroup, nameKeyOnNode } from "../nodes/node-group.ts";
 import { SUSPECTED } from "../nodes/node-health.ts";
 import {
   failedVote,
@@ -38,6 +38,8 @@ export interface ReleasedKeys {
   readonly primitive: Primitive;
   readonly value: string;
   readonly keyStates: KeyStates;
+  /** What each node has answered to the acquisition. */
+  readonly votes: readonly Vote[];
   /** The options of commands that set keys. Their signal aborts when the keys would have expired. */
   readonly writeOptions: CommandOptions;
   buildRelease(index: number, keepMs: number, publishes?: boolean): ScriptCall;
@@ -67,7 +69,7 @@ export class KeyRelease {
         key: writeOptions.key,
         settings,
         send: (_, index, onVote, commandOptions) => this.#send(index, commandOptions, onVote),
-        onVote: (_, index) => this.#repeatIfNeeded(index),
+        onVote: (vote, index) => this.#repeatIfNeeded(index, vote),
         connectMs: 0,
         // An undo is not sent to nodes that have refused, so it may never have the answer of a majority.
         hasEnoughVotes: options.isUndo ? () => this.#isMajorityFree() : isDecidedByMajority,
@@ -141,20 +143,36 @@ export class KeyRelease {
     });
   }
 
-  #repeatIfNeeded(index: number): void {
+  /** @param vote - The node's answer to the first release. */
+  #repeatIfNeeded(index: number, vote?: Vote): void {
     const { nodeGroup, keyStates } = this.#keys;
     if (this.#keys.primitive.ignoresToken) return;
-    if (!keyStates.mayExist(index)) this.#endPause[index]?.();
-    else if (!this.#endPause[index]) nodeGroup.background.track(this.#repeat(index));
+    if (!keyStates.mayExist(index)) {
+      this.#endPause[index]?.();
+      return;
+    }
+    // On a healthy node the release may only have overtaken the acquisition. The keys are then gone in a moment.
+    const hasFailed = (other?: Vote): boolean =>
+      other?.outcome === "failed" && other.node === vote?.node;
+    if (hasFailed(vote) || this.#keys.votes.some(hasFailed)) this.#noteLeftBehind(index);
+    if (!this.#endPause[index]) nodeGroup.background.track(this.#repeat(index));
+  }
+
+  /** Lets the attempts of this Redlock know that nobody holds the keys on this node. */
+  #noteLeftBehind(index: number): void {
+    // Keys that stay for `minHoldMs` are meant to keep others out.
+    if (!this.#keepUntilMs) this.#keys.nodeGroup.releasing.add(this.#nameKey(index));
+  }
+
+  #nameKey(index: number): string {
+    const { nodeGroup, value } = this.#keys;
+    return nameKeyOnNode((nodeGroup.nodes[index] as RedisNode).name, value.split(":")[0]);
   }
 
   /** Repeats the release on one node after 1, 2, 4 … timeouts, as long as the keys may still be there. */
   async #repeat(index: number): Promise<void> {
     const { nodeGroup, keyStates, settings, writeOptions } = this.#keys;
     const limitMs = voteTimeoutMs(nodeGroup.nodes[index] as RedisNode, settings);
-    const [token = ""] = this.#keys.value.split(":");
-    // Keys that stay for `minHoldMs` are meant to keep others out.
-    if (!this.#keepUntilMs) nodeGroup.releasing.add(token);
     let options: CommandOptions | undefined;
     for (let pauseMs = limitMs; ; pauseMs *= 2) {
       const { leftMs } = keyStates;
@@ -171,13 +189,15 @@ export class KeyRelease {
         writeOptions.abort();
         break;
       }
+      this.#noteLeftBehind(index);
       options = new CommandOptions(writeOptions.key);
       this.#send(index, options);
     }
     this.#endPause[index] = undefined;
     // An attempt that the keys have refused may be judged only after they are gone.
-    if (!this.#endPause.some(Boolean))
-      nodeGroup.background.sleep(limitMs).then(() => nodeGroup.releasing.delete(token));
+    const key = this.#nameKey(index);
+    if (nodeGroup.releasing.has(key))
+      nodeGroup.background.sleep(limitMs).then(() => nodeGroup.releasing.delete(key));
     this.#onRepeated?.();
   }
 
