@@ -48,7 +48,9 @@ export async function acquire(
         const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs);
         return reportLease(call, lease, waiter.failedAttempts);
       }
-      const result = await attempt(call, waiter);
+      const attempting = attempt(call, waiter);
+      turn.watchAttempt?.(attempting);
+      const result = await attempting;
       if (result instanceof LeaseState) return reportLease(call, result, waiter.failedAttempts + 1);
       // Throws when the call is over.
       const needsPause = waiter.noteFailure(result);

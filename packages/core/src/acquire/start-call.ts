@@ -29,7 +29,7 @@ export function startCall(
     const waitMs = roundTimeoutMs(engine.nodeGroup.nodes, settings);
     return new TryWaiter(new Call(engine, turn, policy, waitMs), place);
   }
-  const turn = new Turn(engine, primitive, settings, place);
+  const turn = policy.turn ?? new Turn(engine, primitive, settings, place);
   const call = new Call(engine, turn, policy, settings.waitMs);
   return waitsInLine && place ? new LineWaiter(call, place) : new BackoffWaiter(call, place);
 }

@@ -1,5 +1,6 @@
 import type { RedlockEvents } from "../base/events.ts";
 import type { Holder } from "../base/tally.ts";
+import type { Turn } from "../waiting/turn.ts";
 
 /** How a call waits. */
 export interface WaitPolicy {
@@ -8,6 +9,8 @@ export interface WaitPolicy {
   /** Whether it stays out of the line on the nodes. The candidates of an election need no order. */
   readonly ignoresLine?: boolean;
   readonly holderDelay?: HolderDelay;
+  /** Its turn in the local queue, if that is not an ordinary one. */
+  readonly turn?: Turn;
   /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */
   readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
 }

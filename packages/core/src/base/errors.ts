@@ -253,7 +253,7 @@ const isEndless = (vote: Vote): boolean =>
 /** The number of resources that a message names. An error's `resources` are complete. */
 const MOST_NAMES = 5;
 
-function quoteNames(resources: readonly string[]): string {
+export function quoteNames(resources: readonly string[]): string {
   const names = resources.slice(0, MOST_NAMES).map(quote).join(", ");
   const more = resources.length - MOST_NAMES;
   return more > 0 ? `${names} and ${more} more` : names;

@@ -1,4 +1,4 @@
-import type { RedlockError } from "./errors.ts";
+import type { RedlockError, ResultNotStoredError } from "./errors.ts";
 import { findSimilarName } from "./similar-names.ts";
 import type { Vote } from "./vote.ts";
 
@@ -63,6 +63,8 @@ export interface RedlockEvents {
   };
   /** A lease was handed over to another process. */
   handedOver: { readonly resources: readonly string[] };
+  /** The work of a call of `once` has returned, but its value was not stored. The call throws this error. */
+  notStored: { readonly resources: readonly string[]; readonly error: ResultNotStoredError };
   /** A node gave no usable answer. Emitted once until the node recovers. */
   nodeFailed: { readonly node: string; readonly cause: Error };
   /**
@@ -162,6 +164,7 @@ export class RedlockEventEmitter extends Events {
       lost: true,
       released: true,
       handedOver: true,
+      notStored: true,
       nodeFailed: true,
       nodeRecovered: true,
       nodeListMismatch: true,

@@ -7,6 +7,7 @@ import {
 } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
+import { createDeferred } from "../runtime/deferred.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import { emitFailure, emitHit, type OnceCall, ROUNDS, retrySettings } from "./once-call.ts";
 import type { Finding } from "./shared-rounds.ts";
@@ -54,19 +55,18 @@ async function waitForResultOrLease(
   call: OnceCall,
   settings: Settings,
 ): Promise<LeaseState | undefined> {
-  for (let lastAttempts = 0; ; lastAttempts++) {
-    try {
-      return await (lastAttempts === 0 ? acquire(call, settings, false) : attemptLast(call));
-    } catch (error) {
-      if (!isRefusal(call, error)) throw error;
+  try {
+    return await acquire(call, settings, false).catch((error) => {
       // Its time has ended in the local queue, but the nodes may have a result by now.
-      if (lastAttempts === 0 && !call.shared.hasAsked) continue;
-      // The attempt may have been that of a call in another copy of the package, which has its own constant.
-      const isOwnKey = (error.cause as Error | undefined)?.message === UNRELEASED_KEY.message;
-      if ((isOwnKey || error.code === "RESOURCE_HELD") && expectsResult(call)) return undefined;
-      // The attempt has probably crossed the release of another call of this process.
-      if (!isOwnKey || lastAttempts >= 2) throw error;
-    }
+      if (isRefusal(call, error) && !call.shared.hasAsked) return attemptLast(call);
+      throw error;
+    });
+  } catch (error) {
+    if (!isRefusal(call, error)) throw error;
+    // The attempt may have been that of a call in another copy of the package, which has its own constant.
+    const isOwnKey = (error.cause as Error | undefined)?.message === UNRELEASED_KEY.message;
+    if ((isOwnKey || error.code === "RESOURCE_HELD") && expectsResult(call)) return undefined;
+    throw error;
   }
 }
 
@@ -85,12 +85,13 @@ async function attemptLast(call: OnceCall): Promise<LeaseState | undefined> {
     wait.end();
   }
   const attempt = acquire(call, settings, true);
-  shared.shareLastAttempt(
-    attempt.then(
-      () => undefined,
-      (error) => (isRefusal(call, error) ? error : undefined),
-    ),
+  const [refusal, settle] = createDeferred<RedlockError | undefined>();
+  attempt.then(
+    () => settle(undefined),
+    (error) => settle(isRefusal(call, error) ? error : undefined),
   );
+  shared.patience.watch(attempt, settings, () => settle(undefined));
+  shared.shareLastAttempt(refusal);
   return attempt;
 }
 

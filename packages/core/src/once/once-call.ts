@@ -35,7 +35,7 @@ export function openCall(
   const settings: Settings =
     opened.settings.onLost === "throw" ? { ...opened.settings, onLost: "return" } : opened.settings;
   const shared = new SharedRounds(engine, `${method} ${key}`);
-  const lock = new ResultLock(engine, settings, key, (records) => shared.noteAsking(records));
+  const lock = new ResultLock(engine, settings, key, shared);
   return { engine, settings, lock, shared };
 }
 

@@ -4,6 +4,7 @@ import type { LookupPolicy } from "../acquire/wait-policy.ts";
 import { QuorumUnreachableError } from "../base/errors.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
+import { deadlineAfter, remainingMs } from "../base/validity.ts";
 import { parseVote, type Vote } from "../base/vote.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import { ONCE_ACQUIRE, ONCE_EXTEND, ONCE_STORE } from "../lua/scripts.generated.ts";
@@ -12,8 +13,11 @@ import { siblingKey } from "../nodes/sibling-keys.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import type { Claim } from "../quorum/claim.ts";
 import type { Contents, Primitive } from "../quorum/primitive.ts";
+import { readClocks } from "../runtime/clock.ts";
 import { MAX_GROWTH } from "../waiting/backoff.ts";
+import { LookupTurn } from "./lookup-turn.ts";
 import { Records, type ResultRecord } from "./records.ts";
+import type { SharedRounds } from "./shared-rounds.ts";
 
 /** When a node may grant the lock. Otherwise it only reads the record, and denies the lock. */
 type Grants = "always" | "without result" | "never";
@@ -37,14 +41,13 @@ export class ResultLock {
   readonly records: Records;
   readonly #engine: Engine;
   readonly #mutex: MutexPrimitive;
-  readonly #onAsk: (records: Records) => void;
+  readonly #shared: SharedRounds;
   #lastProposer: Claim | undefined;
   /** What each lease stores with its release, by its value. */
   readonly #proposals = new Map<string, { record: ResultRecord; args: readonly string[] }>();
 
-  /** @param onAsk - Called before each attempt, for each node. */
-  constructor(engine: Engine, settings: Settings, key: string, onAsk: (records: Records) => void) {
-    this.#onAsk = onAsk;
+  constructor(engine: Engine, settings: Settings, key: string, shared: SharedRounds) {
+    this.#shared = shared;
     this.resources = Object.freeze([`once:${key}`]);
     this.#engine = engine;
     this.#mutex = new MutexPrimitive(this.resources, settings);
@@ -53,6 +56,10 @@ export class ResultLock {
 
   get nowMs(): number {
     return this.#engine.nodeGroup.clock.monotonicMs();
+  }
+
+  get #isOnOneNode(): boolean {
+    return this.#engine.nodeGroup.nodes.length === 1;
   }
 
   /** Waits for the lock, whatever the records say. */
@@ -68,13 +75,10 @@ export class ResultLock {
   /** Waits for the lock as a caller of `once`, or resolves with undefined as soon as there is a result. */
   acquireOrFindResult(settings: Settings, policy: LookupPolicy): Promise<LeaseState | undefined> {
     const retryDelayMs = Math.min(settings.retryDelayMs, TAIL_MS / MAX_GROWTH / 4);
+    const lookupSettings = { ...settings, retryDelayMs };
     const primitive = this.#lookupPrimitive();
-    return acquire(
-      this.#engine,
-      primitive,
-      { ...settings, retryDelayMs },
-      { ...policy, hidesRefusal },
-    );
+    const turn = new LookupTurn(this.#engine, primitive, lookupSettings, this.#shared.patience);
+    return acquire(this.#engine, primitive, lookupSettings, { ...policy, turn, hidesRefusal });
   }
 
   /** Lets the release of the lease store a record. Returns its token. */
@@ -85,12 +89,24 @@ export class ResultLock {
     tailMs: number = TAIL_MS,
   ): number {
     const [token, nowMs] = [claim.fence as number, this.nowMs];
-    const goneMs = Math.max(Math.max(untilMs, nowMs) + tailMs, this.records.goneMs);
+    const neededMs = Math.max(untilMs, nowMs) + tailMs;
+    // A record outlives the older ones, which a node that has missed it still has. A single node just overwrites them.
+    const goneMs = this.#isOnOneNode ? neededMs : Math.max(neededMs, this.records.goneMs);
     const text = `${token} ${Math.floor(goneMs - untilMs)} ${payload}`;
     const args = ["token", `${token}`, "record", text, "recordTtl", `${Math.ceil(goneMs - nowMs)}`];
     this.#proposals.set(claim.value, { record: { token, payload, untilMs, goneMs }, args });
     this.#lastProposer = claim;
     return token;
+  }
+
+  /**
+   * Whether a tombstone may have come and gone since this lease began. On a single node the next result replaces it,
+   * and may expire as soon as its tail allows.
+   */
+  mayHaveMissedTombstone({ lock, settings }: LeaseState): boolean {
+    if (!this.#isOnOneNode) return false;
+    const firstGone = deadlineAfter(lock.heldSince, TAIL_MS, settings.driftFactor);
+    return remainingMs(firstGone, readClocks(this.#engine.nodeGroup.clock)) <= 0;
   }
 
   /** The error of a call whose records no majority has stored. */
@@ -143,7 +159,7 @@ export class ResultLock {
   }
 
   #ask(grants: Grants, node: RedisNode, contents: Contents, ms: number): ScriptCall {
-    this.#onAsk(this.records);
+    this.#shared.noteAsking(this.records);
     const call = this.#readingRecord(ONCE_ACQUIRE, node, this.#mutex.acquire(node, contents, ms));
     return { ...call, args: [...call.args, "grants", grants] };
   }

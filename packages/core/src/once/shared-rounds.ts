@@ -1,5 +1,6 @@
 import type { Engine } from "../acquire/engine.ts";
 import type { RedlockError } from "../base/errors.ts";
+import { Patience } from "./patience.ts";
 import type { Records, ResultRecord } from "./records.ts";
 
 /** What a call has found on a majority of the nodes. */
@@ -9,7 +10,7 @@ export type Finding = Pick<ResultRecord, "payload" | "untilMs">;
 export interface LastAttempt {
   /** How many calls had begun before it. */
   readonly begun: number;
-  /** Resolves at its end, with its error if the nodes have refused it. */
+  /** Resolves at its end, with its error if the nodes have refused it. If it is slow, resolves earlier. */
   readonly refusal: Promise<RedlockError | undefined>;
 }
 
@@ -23,6 +24,7 @@ interface Group {
   /** What the call that has asked most recently has seen. */
   latestRecords?: Records;
   lastAttempt?: LastAttempt | undefined;
+  patience?: Patience;
 }
 
 /**
@@ -39,6 +41,7 @@ interface GroupHost extends Engine {
  * call were sent after this one began. An earlier round may have missed what another process has stored.
  */
 export class SharedRounds {
+  readonly patience: Patience;
   readonly #groups: Map<string, Group>;
   readonly #name: string;
   readonly #group: Group;
@@ -55,6 +58,8 @@ export class SharedRounds {
     this.#name = name;
     this.#group = this.#groups.get(name) ?? { running: 0, begun: 0 };
     this.#groups.set(name, this.#group);
+    this.#group.patience ??= new Patience(engine);
+    this.patience = this.#group.patience;
     this.#group.running++;
     this.#number = ++this.#group.begun;
   }

@@ -133,6 +133,15 @@ export class LocalQueue {
     for (const name of queues) if (this.#queues.get(name)?.isEmpty) this.#queues.delete(name);
   }
 
+  /** Puts the call that has come last to the queue of `entry` before all others that wait there. */
+  moveNewestToFront(entry: QueueEntry): void {
+    const { waiting } = this.#queue(entry.primitive.queues[0] as string, entry);
+    for (const earlier of [...waiting].slice(0, -1)) {
+      waiting.delete(earlier);
+      waiting.add(earlier);
+    }
+  }
+
   /** Returns what a call has got from the task before it, once. */
   takeSuccession(entry: QueueEntry): Succession | undefined {
     const { succession } = entry;

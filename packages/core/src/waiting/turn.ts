@@ -128,6 +128,9 @@ export class Turn {
     return { lock, leftMs };
   }
 
+  /** If a kind of turn has this method, it is told of each attempt that has begun. */
+  watchAttempt?(attempt: Promise<unknown>): void;
+
   /**
    * Notes a failed attempt. Returns whether the call keeps its turn, or has to wait for an earlier call.
    *

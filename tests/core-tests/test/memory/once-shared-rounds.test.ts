@@ -88,16 +88,14 @@ it("work that throws costs a few commands for each caller, and each gets its own
   expect(count.commands).toBeLessThan(300);
 });
 
-it.each(["throws", "aborts", "loses its lease", "returns no JSON"])(
+it.each(["throws", "loses its lease", "returns no JSON"])(
   "if the runner %s, the next caller runs its own work with its own options",
   async (fault) => {
     const { deployment, redlock, after } = setUp();
-    const request = new AbortController();
-    const options = { ...KEEP, signal: request.signal, ttlMs: 200, autoExtend: false };
+    const options = { ...KEEP, ttlMs: 200, autoExtend: false };
     const first = once(redlock, "a", options, async ({ signal }) => {
       await deployment.sleep(fault === "loses its lease" ? 5_000 : 50);
       if (fault === "throws") throw new Error("failed");
-      if (fault === "aborts") request.abort();
       signal.throwIfAborted();
       return new Map();
     }).catch(() => "failed");

@@ -10,6 +10,7 @@ import { FREE_LOCKS } from "./rows/free-locks.ts";
 import { MIXED_CALLS } from "./rows/mixed-calls.ts";
 import { NEW_LINES } from "./rows/new-lines.ts";
 import { OVERLOAD } from "./rows/overload.ts";
+import { RESULTS } from "./rows/results.ts";
 import { WORKERS } from "./rows/workers.ts";
 import { findWorseRows, formatTable, parseTable, type Table } from "./table.ts";
 import type { Core } from "./world.ts";
@@ -21,6 +22,7 @@ const WORKLOADS = [
   MIXED_CALLS,
   OVERLOAD,
   FAULTS,
+  RESULTS,
   WORKERS,
 ].flat();
 

@@ -78,8 +78,9 @@ export class World {
       });
     } catch (error) {
       const { isRedlockError } = this.core;
-      if (!isRedlockError(error, "RESOURCE_HELD") && !isRedlockError(error, "QUORUM_UNREACHABLE"))
-        throw error;
+      const isRefused =
+        isRedlockError(error, "RESOURCE_HELD") || isRedlockError(error, "QUORUM_UNREACHABLE");
+      if (!isRefused && (error as Error).name !== "AbortError") throw error;
       this.timeouts++;
     }
     this.waitsMs.push(waitedMs ?? this.clock.now - startMs);

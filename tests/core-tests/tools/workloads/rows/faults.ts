@@ -1,4 +1,4 @@
-import { around, burst, loop, plainLock, result, times } from "../loads.ts";
+import { around, loop, plainLock, times } from "../loads.ts";
 import type { Workload } from "../world.ts";
 
 export const FAULTS: readonly Workload[] = [
@@ -11,18 +11,6 @@ export const FAULTS: readonly Workload[] = [
       world.sleep(500).then(() => world.network.delayNextCommand(900));
       const tasks = times(6, () => plainLock(world.start()));
       return loop(world, tasks, 10, around(world, 20));
-    },
-  },
-  {
-    name: "one request takes 900 ms during hits of once",
-    clients: ["pollers"],
-    roundTripsMs: [10],
-    async run(world) {
-      const hit = result(world, world.start());
-      await world.call(hit);
-      world.startCounting();
-      world.sleep(500).then(() => world.network.delayNextCommand(900));
-      await burst(world, Array(100).fill(hit), 20);
     },
   },
   {

@@ -1,0 +1,69 @@
+import type { Engine } from "../acquire/engine.ts";
+import type { FailedAttempt } from "../acquire/failed-attempt.ts";
+import type { Settings } from "../base/settings.ts";
+import { majorityAnswer } from "../base/tally.ts";
+import { LeaseState } from "../lease/lease-state.ts";
+import type { Broadcast } from "../quorum/broadcast.ts";
+import type { Primitive } from "../quorum/primitive.ts";
+import type { CancellableWait } from "../waiting/cancellable-wait.ts";
+import type { EndedLease } from "../waiting/streak.ts";
+import { Turn } from "../waiting/turn.ts";
+import type { Patience } from "./patience.ts";
+
+const isAnswered = (result: LeaseState | FailedAttempt): boolean =>
+  result instanceof LeaseState || result.isAnswered;
+
+/**
+ * The turn of a call of `once`. The calls behind it want its result more than the lock, so it leaves the order of the
+ * queue in two cases: when its command is slow, and when its caller has aborted.
+ */
+export class LookupTurn extends Turn {
+  readonly #patience: Patience;
+  #hasLeftQueue = false;
+
+  constructor(engine: Engine, primitive: Primitive, settings: Settings, patience: Patience) {
+    super(engine, primitive, settings);
+    this.#patience = patience;
+  }
+
+  override tryBegin(wait: CancellableWait): boolean {
+    return this.#hasLeftQueue || super.tryBegin(wait);
+  }
+
+  override watchAttempt(attempt: Promise<LeaseState | FailedAttempt>): void {
+    this.#patience.watch(attempt, this.settings, () => this.#leaveQueue(), isAnswered);
+  }
+
+  override giveUp(): void {
+    this.#preferNewestIfAborted();
+    super.giveUp();
+  }
+
+  override end(): void {
+    this.#preferNewestIfAborted();
+    super.end();
+  }
+
+  override release(lease: EndedLease): Broadcast | undefined {
+    this.#preferNewestIfAborted();
+    // With fencing no keys are reused, so there is always a round. It may have stored the result long before its answer.
+    const round = super.release(lease) as Broadcast;
+    this.#patience.watch(round.until(majorityAnswer), this.settings, () => this.#leaveQueue());
+    return round;
+  }
+
+  /** Lets the next call ask the nodes. This one goes on by itself, like a call of another process. */
+  #leaveQueue(): void {
+    this.#hasLeftQueue = true;
+    this.queue.leave(this.entry);
+  }
+
+  /**
+   * If callers have a time limit, the oldest waiter has hardly any time left. It would abort, too, and so would each one
+   * after it, however healthy their source is by now.
+   */
+  #preferNewestIfAborted(): void {
+    const hasTurn = this.entry.activeIn.length > 0;
+    if (hasTurn && this.settings.signal?.aborted) this.queue.moveNewestToFront(this.entry);
+  }
+}
