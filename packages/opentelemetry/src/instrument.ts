@@ -46,6 +46,7 @@ export function instrument(
     ),
     redlock.on("lost", ({ resources }) => record().ended(resources, "lost")),
     redlock.on("handedOver", ({ resources }) => record().ended(resources, "handed_over")),
+    redlock.on("notStored", ({ resources }) => record().notStored(resources)),
     redlock.on("nodeFailed", ({ node }) => record().nodeFailed(node)),
     redlock.on("nodeRecovered", ({ node }) => record().nodeRecovered(node)),
   ];

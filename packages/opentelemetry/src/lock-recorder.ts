@@ -1,6 +1,7 @@
 import {
   type Attributes,
   type Context,
+  type Counter,
   context,
   type Histogram,
   type MeterProvider,
@@ -32,6 +33,7 @@ export class LockRecorder {
   #provider: MeterProvider | undefined;
   #acquireDuration: Histogram | undefined;
   #holdDuration: Histogram | undefined;
+  #notStored: Counter | undefined;
   readonly #waiting = new Ongoing<readonly string[]>();
   readonly #held = new Ongoing<readonly string[]>();
   readonly #failingNodes = new Ongoing<string>();
@@ -56,6 +58,10 @@ export class LockRecorder {
       description: "How long locks were held",
       unit: "s",
       advice: { explicitBucketBoundaries: HOLD_SECONDS },
+    });
+    this.#notStored = meter.createCounter("redlatch.results.not_stored", {
+      description: "Runs of once whose value was not stored",
+      unit: "{result}",
     });
     const count = <Key>(
       ongoing: Ongoing<Key>,
@@ -108,6 +114,10 @@ export class LockRecorder {
       .startSpan("redlatch.lost", { attributes }, this.#contexts.get(resources))
       .setStatus({ code: SpanStatusCode.ERROR })
       .end();
+  }
+
+  notStored(resources: readonly string[]): void {
+    this.#notStored?.add(1, this.#describe(resources));
   }
 
   nodeFailed(node: string): void {

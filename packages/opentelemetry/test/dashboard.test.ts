@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { metrics } from "@opentelemetry/api";
 import { PrometheusExporter, PrometheusSerializer } from "@opentelemetry/exporter-prometheus";
 import { MeterProvider } from "@opentelemetry/sdk-metrics";
-import { Redlock } from "@redlatch/core";
+import { once, Redlock } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
 import { beforeAll, expect, it } from "vitest";
 import { instrument } from "../src/index.ts";
@@ -38,6 +38,7 @@ beforeAll(async () => {
   const lease = await redlock.acquire("a");
   await redlock.acquire("a", { waitMs: 10 }).catch(() => {});
   await lease.release();
+  await once(redlock, "a", { keepMs: 10 }, () => new Map()).catch(() => {});
   await redlock.close();
   const { resourceMetrics } = await exporter.collect();
   const text = new PrometheusSerializer().serialize(resourceMetrics);

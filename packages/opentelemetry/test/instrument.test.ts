@@ -275,3 +275,10 @@ it("a lost lease and an outage leave failed spans with their type, in a scope wi
     })),
   );
 });
+
+it("each result of once that is not stored is counted under the name of its resource", async () => {
+  const redlock = createInstrumented({ nameOf: (resource) => resource.split(":")[1] });
+  for (const value of [1n, 2n, 3, 4n])
+    await once(redlock, "order:7", { keepMs: 60_000 }, () => value).catch(() => {});
+  expect(await telemetry.values("redlatch.results.not_stored")).toEqual({ "resource=order": 2 });
+});

@@ -54,5 +54,7 @@ it("the recipe for prom-client measures waiting, holds, losses, refusals and fai
   expect(await readValue(acquired, { outcome: "acquired" })).toBe(4);
   expect(await readValue(acquired, { outcome: "hit" })).toBe(2);
   expect(await readValue(acquired, { outcome: "held" })).toBe(1);
+  await once(redlock, "d", { keepMs: 60_000 }, () => 1n).catch(() => {});
+  expect(await readValue("redlatch_results_not_stored_total")).toBe(1);
   await redlock.close();
 });
