@@ -75,6 +75,37 @@ it("the recipe for a cache shares a failure for a second, and a price for a minu
   }
 });
 
+it.each(["is down", "hangs", "goes down during a load"])(
+  "the recipe for a cache asks the source soon if Redis %s",
+  async (fault) => {
+    const { getPrice } = await runBlock<{
+      getPrice(redlock: Redlock, id: string, load: () => Promise<number>): Promise<number>;
+    }>(GUIDE, "cache.ts");
+    await using pool = await startServers(1);
+    const server = pool.servers[0]!;
+    const client = new Redis(server.url).on("error", () => {});
+    const redlock = new Redlock([ioredisNode(client)]);
+    redlock.on("nodeFailed", () => {});
+    onTestFinished(() => client.disconnect());
+    await expect
+      .poll(() =>
+        getPrice(redlock, "7", async () => 1).then(() => server.command("KEYS", "result-*")),
+      )
+      .toHaveLength(1);
+
+    if (fault === "is down") await server.kill();
+    if (fault === "hangs") await server.hang();
+    const startMs = performance.now();
+    if (fault === "goes down during a load")
+      expect(await getPrice(redlock, "8", () => server.kill().then(() => 2))).toBe(2);
+    const prices = Array.from({ length: 20 }, () => getPrice(redlock, "7", async () => 3));
+    expect(new Set(await Promise.all(prices))).toEqual(new Set([3]));
+    // Waiting for Redis would take ten seconds.
+    expect(performance.now() - startMs).toBeLessThan(7_000);
+    await redlock.close();
+  },
+);
+
 it("the recipe for a webhook charges each order once, and confirms a charge that could not be stored", async () => {
   const { handleOrder } = await runBlock<{
     handleOrder(redlock: Redlock, order: object, charge: () => Promise<string>): Promise<Response>;
