@@ -31,7 +31,7 @@ export class TryWaiter extends Waiter {
       return;
 
     // The competitors that have a grant decide a split vote among themselves. More would only split it again.
-    const isCompeting = primitive.capacity > 1 || hasAnyGrant(failure);
+    const isCompeting = primitive.hasSeveralHolders || hasAnyGrant(failure);
     if (!isSplitVote(failure) || !isCompeting) throw createRefusal(failure, primitive.resources);
     await wait.sleep(this.#delayAfterSplitVoteMs(failure));
   }

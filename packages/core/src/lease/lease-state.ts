@@ -205,8 +205,9 @@ export class LeaseState implements ExtendedLease {
     const outcome = RELEASE_OUTCOMES[(await broadcast?.until(majorityAnswer)) ?? "yes"];
     if (leftMs === UNKNOWN && broadcast) await lock.claim.keyStates.untilKept(broadcast);
     // The local waiters of other locks are all in the queue, and listen to no channel.
-    const { capacity, wakesAll, channels } = this.#turn.primitive;
-    if (capacity > 1 || wakesAll) this.#host.subscriptions.notifyLocally(channels[0] as string);
+    const { hasSeveralHolders, wakesAll, channels } = this.#turn.primitive;
+    if (hasSeveralHolders || wakesAll)
+      this.#host.subscriptions.notifyLocally(channels[0] as string);
     const votesByNode = broadcast?.votesByNode ?? [];
     const votes = receivedVotes(votesByNode);
     if (leftMs === UNKNOWN && !lock.claim.keyStates.haveKept(votesByNode)) {

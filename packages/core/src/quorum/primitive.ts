@@ -13,11 +13,31 @@ export interface Contents {
 /** Builds a command for one node. `ms` is an integer. The replies are those of {@link parseVote}. */
 export type BuildCall = (node: RedisNode, contents: Contents, ms: number) => ScriptCall;
 
+/** How the calls for a kind of lock share it. A plain lock has a capacity of 1, and none of the other properties. */
+export interface Sharing {
+  /** How many holders there can be. */
+  readonly capacity: number;
+  /** Whether holders work side by side. Then several calls of a process compete at once, until one is refused. */
+  readonly hasSeveralHolders?: boolean;
+  /** Whether all its calls can get in where one has. They share one hold in the line, and pass it together. */
+  readonly isReader?: boolean;
+  /**
+   * Whether a call whose time ends in the local queue still needs an answer from the nodes, because that of the call
+   * before it does not show how much is free. Such calls share their last attempts.
+   */
+  readonly sharesAttempts?: boolean;
+  /**
+   * Whether a call may follow the holder of `held` in a streak, and so reuse its keys. Without this method, each call for
+   * the same queues may.
+   */
+  mayFollow?(held: Primitive): boolean;
+}
+
 /**
  * A kind of lock: its keys, its commands, and how its votes count. The engine does all else: waiting, counting, undoing,
  * extending and repairing. A primitive never changes.
  */
-export interface Primitive {
+export interface Primitive extends Sharing {
   /** What leases, events and errors name. */
   readonly resources: readonly string[];
   /** A key by which drivers route all its commands. */
@@ -28,8 +48,6 @@ export interface Primitive {
   readonly queues: readonly string[];
   /** For each resource: the key after which its line of waiters is named. Empty if there can be no line. */
   readonly lines: readonly string[];
-  /** How many holders there can be. With Infinity they do not wait for each other in the line. */
-  readonly capacity: number;
   /** What errors call this kind if the nodes cannot have it. Absent for the plain lock, which every node has. */
   readonly label?: string;
   /** Whether its release ignores the token. A late one would undo the next attempt, so it is sent once, and at once. */

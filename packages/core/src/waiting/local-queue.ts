@@ -1,12 +1,9 @@
+import type { Primitive } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
 import type { AttemptRecord } from "./shared-attempts.ts";
 import type { Succession } from "./streak.ts";
-
-/** Whether a call wants neither a read lock nor one of a semaphore's permits, of which there may be only one. */
-const isPlainLock = ({ primitive }: QueueEntry): boolean =>
-  primitive.capacity === 1 && !primitive.narrow;
 
 /**
  * The calls of one Redlock wait in a queue for each resource, first in, first out. While the lock is taken, only the first
@@ -31,9 +28,9 @@ export class LocalQueue {
     }
   }
 
-  /** What the calls in the queue of `entry` know of each other's attempts, if it wants a permit or a read lock. */
+  /** What the calls in the queue of `entry` know of each other's attempts, if they share them. */
   getAttemptRecord(entry: QueueEntry): AttemptRecord | undefined {
-    if (isPlainLock(entry)) return undefined;
+    if (!entry.primitive.sharesAttempts) return undefined;
     const queue = this.#queue(entry.primitive.queues[0] as string, entry);
     queue.attempts ??= {};
     return queue.attempts;
@@ -87,7 +84,7 @@ export class LocalQueue {
   fail(entry: QueueEntry, createRefusal: CreateRefusal): boolean {
     entry.createRefusal = createRefusal;
     const queue = this.#queues.get(entry.activeIn[0] as string);
-    if (!queue || queue.capacity === 1) return true;
+    if (!queue || !entry.primitive.hasSeveralHolders) return true;
     // The semaphore is full, or a writer has the lock. One call is enough to find out when that ends.
     queue.maxCompetitors = 1;
     const [first] = queue.waiting;
@@ -109,7 +106,7 @@ export class LocalQueue {
    * @param succession - What the calls get that may compete now.
    */
   hold(entry: QueueEntry, lease: QueuedLease, succession: Succession | undefined): void {
-    const { queues, capacity } = entry.primitive;
+    const { queues, isReader } = entry.primitive;
     this.#activate(entry, queues);
     entry.lease = lease;
     for (const name of queues) {
@@ -118,7 +115,7 @@ export class LocalQueue {
       const hasWaited = queue.waiting.delete(entry);
       if (!hasWaited) continue;
       // Where one reader has got in, all can.
-      queue.maxCompetitors = capacity === Infinity ? Infinity : queue.maxCompetitors + 1;
+      queue.maxCompetitors = isReader ? Infinity : queue.maxCompetitors + 1;
       this.#admit(name, succession);
     }
   }
@@ -149,13 +146,12 @@ export class LocalQueue {
     return succession;
   }
 
-  /** The next call, if it wants the same resources as `holder` and waits for nothing else. Readers have no next one. */
-  findNextTask(holder: QueueEntry): QueueEntry | undefined {
-    const { queues, capacity } = holder.primitive;
-    const waiting = this.#queues.get(queues[0] as string)?.waiting ?? [];
+  /** The next call, if it wants the same resources as `holder`, may follow it, and waits for nothing else. */
+  findNextTask(holder: QueueEntry, held: Primitive): QueueEntry | undefined {
+    const waiting = this.#queues.get(holder.primitive.queues[0] as string)?.waiting ?? [];
     for (const next of waiting) {
       const wantsTheSame = next.isWithin(holder) && holder.isWithin(next);
-      if (wantsTheSame && capacity === Infinity) break;
+      if (wantsTheSame && next.primitive.mayFollow?.(held) === false) break;
       const canBegin = next.onTurn !== undefined && !this.#findPredecessor(next, false, holder);
       if (wantsTheSame && canBegin) return next;
       // A call for other resources is passed only if it cannot begin yet.
@@ -194,7 +190,7 @@ export class LocalQueue {
     isLast = false,
     leaving?: QueueEntry,
   ): QueueEntry | undefined {
-    const { queues, capacity } = entry.primitive;
+    const { queues, capacity, hasSeveralHolders } = entry.primitive;
     if (entry.activeIn === queues) return undefined;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
@@ -202,7 +198,7 @@ export class LocalQueue {
       if (queue.isFull && !entry.activeIn.includes(name) && !getsRoom) return queue.findBlocker();
     }
     // Calls for a permit or a read lock need only room.
-    if (capacity > 1) return undefined;
+    if (hasSeveralHolders) return undefined;
     const comesFirst = (earlier: QueueEntry): boolean =>
       (earlier.reserves && !isLast) || earlier.isWithin(entry);
     for (const name of queues) {
@@ -216,13 +212,8 @@ export class LocalQueue {
 
   /** Whether a call whose time is over asks the nodes although it is not its turn. */
   #mayPass(entry: QueueEntry): boolean {
-    const { queues, capacity } = entry.primitive;
-    if (!isPlainLock(entry)) {
-      // It does not if this process holds all permits or is about to get them. More attempts would only split the vote.
-      const { active } = this.#queue(queues[0] as string, entry);
-      const isAnyRefused = active.some(({ lease, createRefusal }) => !lease && createRefusal);
-      return active.length < capacity || isAnyRefused;
-    }
+    const { queues, sharesAttempts } = entry.primitive;
+    if (sharesAttempts) return this.#queue(queues[0] as string, entry).isWorthAsking;
     // It does if the calls before it hold nothing and need other resources, too, because then the lock may stay free.
     const wantsNoMore = (other: QueueEntry): boolean => other.isWithin(entry);
     return queues.every((name) => {

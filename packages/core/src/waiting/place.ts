@@ -54,7 +54,7 @@ export class Place {
     if (this.hasTicket) return this.#visit(node, call, { slackMs: this.#slackMs });
     // The usual command is the first one of a writer for one resource. It stays short, so it wakes nobody.
     const lines = this.#ownLines;
-    const isUsual = lines.length === 1 && !this.#isReader;
+    const isUsual = lines.length === 1 && !this.#primitive.isReader;
     return isUsual ? this.#lines.addVisit(node, call, { lines }) : this.#visit(node, call, {});
   }
 
@@ -72,14 +72,14 @@ export class Place {
    */
   release(heldMs: number, isWantedHere: boolean): WrapCall | undefined {
     const { freeShare, random } = this.#settings;
-    const { capacity } = this.#primitive;
+    const { capacity, hasSeveralHolders, isReader } = this.#primitive;
     // The time from one holder to the next. The permits of a semaphore are held at the same time.
-    const paceMs = (heldMs + 2 * this.#roundTripMs) / (this.#isReader ? 1 : capacity);
+    const paceMs = (heldMs + 2 * this.#roundTripMs) / (isReader ? 1 : capacity);
     // A busy lock is kept free for FREE_MS at random, so often that these times add up to `freeShare` of its holds.
     const isBusy = isWantedHere || this.hasTicket;
     const chance = (freeShare * paceMs) / FREE_MS;
     const keepsFree = freeShare > 0 && isBusy && random.uniform() < chance;
-    if (capacity === 1 && !this.hasTicket && !keepsFree) return undefined;
+    if (!hasSeveralHolders && !this.hasTicket && !keepsFree) return undefined;
     const action = keepsFree ? "keepFree" : "leave";
     return (node, call) => this.#visit(node, call, { action, heldMs: Math.max(1, paceMs) });
   }
@@ -137,10 +137,6 @@ export class Place {
     return Math.min(SLACK_MS + 2 * this.#roundTripMs, LONGEST_VISIT_MS);
   }
 
-  get #isReader(): boolean {
-    return this.#primitive.capacity === Infinity;
-  }
-
   /** The line in which it stands, or all lines until it has chosen one. */
   get #ownLines(): readonly string[] {
     const { lines } = this.#primitive;
@@ -156,7 +152,7 @@ export class Place {
     return this.#lines.addVisit(node, call, {
       lines: this.#ownLines,
       waiter: this.#ticket,
-      isReader: this.#isReader,
+      isReader: this.#primitive.isReader,
       wakesUp: this.#settings.wakeUp,
       ...details,
     });

@@ -36,6 +36,15 @@ export class ResourceQueue {
     return this.active.length - this.competitors >= this.capacity;
   }
 
+  /**
+   * Whether the last attempt of a call that shares attempts may find room. It cannot if this process holds everything or
+   * is about to get it. More attempts would only split the vote.
+   */
+  get isWorthAsking(): boolean {
+    const isAnyRefused = this.active.some(({ lease, createRefusal }) => !lease && createRefusal);
+    return this.active.length < this.capacity || isAnyRefused;
+  }
+
   /** The call for which others wait while the queue is full: the last competitor, or else the last holder. */
   findBlocker(): QueueEntry | undefined {
     if (this.competitors > 0) return this.active.findLast(({ lease }) => lease === undefined);

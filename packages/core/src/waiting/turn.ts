@@ -171,7 +171,7 @@ export class Turn {
     this.#shared?.end();
     this.#streak ??= this.#beginStreak();
     // The readers that have waited behind this one's ticket pass the line with it.
-    const leadsReaders = this.primitive.capacity === Infinity && place?.hasWaited;
+    const leadsReaders = this.primitive.isReader && place?.hasWaited;
     const succession = leadsReaders
       ? { streak: this.#streak, lock: lease.lock, place, reusesKeys: false }
       : undefined;
@@ -191,7 +191,8 @@ export class Turn {
     const { queue, entry, primitive, settings } = this;
     const { lock, deadline, leftMs, keepMs, now } = lease;
     const streak = this.#streak as Streak;
-    const nextTask = leftMs > 0 && keepMs === 0 ? queue.findNextTask(entry) : undefined;
+    const mayPassOn = leftMs > 0 && keepMs === 0;
+    const nextTask = mayPassOn ? queue.findNextTask(entry, lock.claim.primitive) : undefined;
     const successor = mayContinue(streak, now) ? nextTask : undefined;
     if (successor && canReuseKeys(lease, settings, successor.settings)) {
       queue.leave(entry, successor, this.#succession({ ...lock, deadline, heldSince: now }, true));

@@ -8,7 +8,7 @@ export interface Visit {
   readonly lines: readonly string[];
   /** The caller's ticket and process ID. Without them, it is behind all waiters and does not stand in the line. */
   readonly waiter?: string | undefined;
-  readonly isReader?: boolean;
+  readonly isReader?: boolean | undefined;
   /** How late the waiter may be for its next visit. */
   readonly slackMs?: number | undefined;
   /** Whether the node publishes a message to the waiter that it calls. */

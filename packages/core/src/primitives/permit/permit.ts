@@ -53,6 +53,8 @@ function anyOf(permits: Permits, order: readonly number[], isRetry = false): Pri
   return {
     resources,
     capacity,
+    hasSeveralHolders: capacity > 1,
+    sharesAttempts: true,
     key: first.key,
     channels: [base],
     queues,

@@ -37,6 +37,11 @@ export function createReader(name: string, { keyPrefix }: Settings): Primitive {
     queues: [`${key}\0readers`],
     lines: [key],
     capacity: Infinity,
+    hasSeveralHolders: true,
+    isReader: true,
+    sharesAttempts: true,
+    // Readers do not wait for each other, so there is nothing to pass on.
+    mayFollow: () => false,
     label: "a read lock",
     acquire: (node, { value }, ms) => ({
       script: READER_ACQUIRE,
