@@ -3,7 +3,10 @@
 type Script = { readonly sha: string; readonly lua: string };
 
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
-const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
+const script = (sha: string, ...pieces: string[]): Script => ({
+  sha,
+  lua: pieces.join("").replace(/^ +/gm, ""),
+});
 
 export const LONGEST_VISIT_MS = 1500;
 
@@ -483,7 +486,7 @@ end
 `;
 
 export const CHECK_FENCE: Script = /* @__PURE__ */ script(
-  "b862156260e631e1676d874df74ded506f06d028",
+  "93a0372525e89cd36ceb083c38080e57c48a3fa3",
   `do
   local fence, token = redis.call('GET', KEYS[1]), tostring(ARGV[1])
   if not token:find('^[1-9]%d*$') or tonumber(token) > 9007199254740991 then
@@ -501,7 +504,7 @@ end
 );
 
 export const COUNTER_ELECTION_CAMPAIGN: Script = /* @__PURE__ */ script(
-  "78169481f88efdb46056fd1e328d1b038d161f50",
+  "760aafee59b5aa7bc0b5bc0fef60d1406890321b",
   INCLUDE_TIME,
   INCLUDE_COUNTER_ELECTION,
   `local key = KEYS[1]
@@ -524,7 +527,7 @@ return describeElection(key, leads and count or '0', now)
 );
 
 export const COUNTER_ELECTION_READ_LEADER: Script = /* @__PURE__ */ script(
-  "e90256f4fc99c286c2d9e7f67df92e8023d68f4f",
+  "f9f7f405973e1ec2e9c204acd7d856ad1c8ec87e",
   INCLUDE_TIME,
   INCLUDE_COUNTER_ELECTION,
   `local key = KEYS[1]
@@ -535,7 +538,7 @@ return describeElection(key, '0', now)
 );
 
 export const COUNTER_ELECTION_RESIGN: Script = /* @__PURE__ */ script(
-  "5032d6837bf798cf230c5c23274cd0e556ec7751",
+  "2ffa684bdf3a5df0a59c75d74c7859c6ac4011ca",
   INCLUDE_TIME,
   INCLUDE_COUNTER_ELECTION,
   `local key = KEYS[1]
@@ -562,7 +565,7 @@ return 'held ' .. leftMs .. ' ' .. holder .. '\\n' .. record
 );
 
 export const ELECTION_WRITE_RECORD: Script = /* @__PURE__ */ script(
-  "301876c3f15ad2c9f910c9a81184865b70f32f8f",
+  "88ab498d5008e5ee8183c796db4a38641aa53b60",
   `local lock, recordKey = KEYS[1], KEYS[2]
 local value, record, ttl = ARGV[1], ARGV[2], ARGV[3]
 local function isRecord(text)
@@ -579,7 +582,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "a4f4f6f913e94532bf1135867d7de58c4352a57c",
+  "596d424e50fb6dac83cb3cc315f21ee23d78aa59",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_LINE,
@@ -593,7 +596,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "a95720c9d2d426f7fd0f59affb26e938a0129813",
+  "b896d8ca80458761d370dcdb1166007b17c54028",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -627,7 +630,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const MUTEX_EXTEND: Script = /* @__PURE__ */ script(
-  "eb54c61e6dbd6d2de31067b12ef213c1a9a040c3",
+  "d935bd459b51041f4f2f7f50a8bf1c11b1176b47",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_FENCES,
@@ -640,7 +643,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "f87e46bf544e61bd469e11590ef2e641136815ce",
+  "43d8bc82fe6d49c3e964bb1e091cb3e0488042e4",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -673,7 +676,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "c7e1b59a3881ad4b2cacd5672569e797ee191a0f",
+  "9f503b85072a3f262a129c7d4f8dbef681cb8ce8",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -699,7 +702,7 @@ return reply
 );
 
 export const MUTEX_REPAIR: Script = /* @__PURE__ */ script(
-  "6061766506ad1142634716893d704a69167d17bc",
+  "b788635a7f558860bd25338ee3e13976f5f36167",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -725,7 +728,7 @@ return 'held 0 ' .. redis.call('GET', key)
 );
 
 export const NODES_EXAMINE: Script = /* @__PURE__ */ script(
-  "856ddb18ca933c862867e87a395d482b4064a009",
+  "1f1ac1c35caeaeffc6957f4f3b2f79462331d10e",
   INCLUDE_RESTART_GUARD,
   `local markerKey = KEYS[1]
 local setup, quarantineMs, isTrusted = ARGV[1], tonumber(ARGV[2]), ARGV[3] == 'trust'
@@ -750,7 +753,7 @@ return marker.serverId .. ' ' .. math.ceil(math.max(0, quarantineMs - ageMs))
 );
 
 export const ONCE_ACQUIRE: Script = /* @__PURE__ */ script(
-  "8851c2eeed5703516c52ca2d0d4419f17600da9a",
+  "a0aae6c93f11e6297c5ed146cd58127dd3394fe9",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -777,7 +780,7 @@ return reply
 );
 
 export const ONCE_EXTEND: Script = /* @__PURE__ */ script(
-  "06daad232560d6c77d333057f14e42ede642ed3f",
+  "b39829c3aa19f8c0a078af9f505512856714181d",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_FENCES,
@@ -793,7 +796,7 @@ return prependRecord(reply, record)
 );
 
 export const ONCE_STORE: Script = /* @__PURE__ */ script(
-  "2071c276b8b95b6c5702d466b46c70ece992cc91",
+  "71f3b4b8c8695097d53157a608b606a6967fd8e6",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -814,7 +817,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "3ad06452073d543e138e1565d0c8792a4eba4411",
+  "2c6c0941c08aecee61b40a92643d2c8b47b43610",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -865,7 +868,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "4caf493bf4fcb762ee702fafd3f36ad8d282b821",
+  "09992d45d07908e728ee26cefd55d32b6e66df3c",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -886,7 +889,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "3c4cf8f1bf3dc412ff3233b175225e9bd7ab8bf2",
+  "9f95c5781a46e20964d2a6d876a7f461dafdeeba",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -925,7 +928,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const READER_ANNOUNCE_WRITER: Script = /* @__PURE__ */ script(
-  "5c2657028b004f2415603407911edd773f338a3b",
+  "0237ceb27a18cb87fe3f96560c81fe0f5b32868c",
   INCLUDE_TIME,
   INCLUDE_READERS,
   INCLUDE_PUBLISH,
@@ -950,7 +953,7 @@ return 1
 );
 
 export const READER_EXTEND: Script = /* @__PURE__ */ script(
-  "bb9eaba44afa3895c9de49f42eb22d88e0aeed9a",
+  "c3ff6304de50f4ef4c4da9f22f60e9d38e2c868c",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
@@ -968,7 +971,7 @@ return 1
 );
 
 export const READER_LIST: Script = /* @__PURE__ */ script(
-  "c2779165642e37a3f0ae5a7462f87224b980025c",
+  "c5d075d9f0a982572da965675da04d42f70e7980",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
@@ -988,7 +991,7 @@ return table.concat(parts, separator)
 );
 
 export const READER_READ: Script = /* @__PURE__ */ script(
-  "59535390a752e6500917305bd58cf0b943bcd4e4",
+  "08a2344a0c78098587210bc88c361cba63d1a1cd",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
@@ -1004,7 +1007,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "b034d77d3a327de9fd797bbdfca78dc59a633fa7",
+  "9c901e2f6ef06208af5b49e12dbd1879c5d80394",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -1036,7 +1039,7 @@ return reply
 );
 
 export const READER_REPAIR: Script = /* @__PURE__ */ script(
-  "80c2b6c60b487ecfb36c11e4e5e89312eec1d6da",
+  "2d6ed9ffeda016d1cf47b4a07c10efedce55d329",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
