@@ -4,7 +4,7 @@ export type { Reader, ReadWriteInspection } from "./api/inspect-readers.ts";
 export type { LockDefaults, NamedLock } from "./api/named-lock.ts";
 export { ReadWriteLock } from "./api/read-write-lock.ts";
 export { Redlock } from "./api/redlock.ts";
-export { Semaphore, type SemaphoreInspection } from "./api/semaphore.ts";
+export { type PermitOptions, Semaphore, type SemaphoreInspection } from "./api/semaphore.ts";
 export {
   FingerprintMismatchError,
   HoldLimitError,

@@ -41,6 +41,7 @@ export abstract class Waiter implements AttemptPlan {
     const { primitive, policy, turn, wait } = this.call;
     this.previous = failure;
     this.failedAttempts++;
+    turn.noteLine(failure.votes);
     this.#learnPatience(failure.abandoned);
     const isReconnecting = this.#noteLostConnections(failure);
     const asksForOtherKeys = this.#chooseNextKeys(failure);

@@ -29,19 +29,31 @@ export type LockKind = (
   policy?: WaitPolicy,
 ) => Promise<LeaseState>;
 
+/** If a call has options that only its kind of lock knows: returns the other options, and how to acquire the lock. */
+export type ReadOwnOptions = (
+  options: UsingOptions,
+) => { readonly options: UsingOptions; readonly kind: LockKind } | undefined;
+
 /**
  * A lock with a fixed name: a semaphore, or one side of a read-write lock. Its methods have the same options, events and
- * errors as those of a {@link Redlock}.
+ * errors as those of a {@link Redlock}. `OwnOptions` are those that only this kind of lock has.
  */
-export class NamedLock<Fencing extends boolean = boolean> {
+export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> {
   /** The name that all clients use. */
   readonly name: string;
   readonly #redlock: Redlock;
   readonly #kind: LockKind;
+  readonly #readOwnOptions: ReadOwnOptions | undefined;
   readonly #defaults: LockDefaults | undefined;
 
   /** @internal */
-  constructor(redlock: Redlock, name: string, kind: LockKind, defaults?: LockDefaults) {
+  constructor(
+    redlock: Redlock,
+    name: string,
+    kind: LockKind,
+    defaults?: LockDefaults,
+    readOwnOptions?: ReadOwnOptions,
+  ) {
     checkRedlock(redlock);
     // Refuses wrong options now.
     if (defaults !== undefined) redlock["~open"](defaults);
@@ -49,6 +61,7 @@ export class NamedLock<Fencing extends boolean = boolean> {
     [this.name] = normalizeResources([name]) as [string];
     this.#redlock = redlock;
     this.#kind = kind;
+    this.#readOwnOptions = readOwnOptions;
   }
 
   /**
@@ -57,10 +70,10 @@ export class NamedLock<Fencing extends boolean = boolean> {
    * @throws everything that {@link Redlock.acquire} throws.
    */
   async acquire<Fenced extends Fencing = Fencing>(
-    options?: CallOptions<Fenced>,
+    options?: CallOptions<Fenced> & OwnOptions,
   ): Promise<Lease<NoInfer<Fenced>>> {
-    const { engine, settings } = this.#open(options);
-    return createLease(await this.#kind(engine, settings));
+    const { engine, settings, kind } = this.#open(options);
+    return createLease(await kind(engine, settings));
   }
 
   /**
@@ -69,10 +82,10 @@ export class NamedLock<Fencing extends boolean = boolean> {
    * @throws everything that {@link Redlock.tryAcquire} throws.
    */
   async tryAcquire<Fenced extends Fencing = Fencing>(
-    options?: CallOptions<Fenced>,
+    options?: CallOptions<Fenced> & OwnOptions,
   ): Promise<Lease<NoInfer<Fenced>> | null> {
-    const { engine, settings } = this.#open(options);
-    return await leaseOrNull(this.#kind(engine, settings, tryPolicy(engine, options)));
+    const { engine, settings, kind } = this.#open(options);
+    return await leaseOrNull(kind(engine, settings, tryPolicy(engine, options)));
   }
 
   /**
@@ -89,7 +102,7 @@ export class NamedLock<Fencing extends boolean = boolean> {
    * @throws everything that {@link Redlock.using} throws.
    */
   using<Value, Fenced extends Fencing = Fencing>(
-    options: UsingOptions<Fenced>,
+    options: UsingOptions<Fenced> & OwnOptions,
     work: Work<Value, NoInfer<Fenced>>,
   ): Promise<Value>;
   async using<Value, Fenced extends Fencing>(
@@ -97,8 +110,8 @@ export class NamedLock<Fencing extends boolean = boolean> {
   ): Promise<Value> {
     const [options, work] = args.length === 1 ? [undefined, args[0]] : args;
     checkWork(work, "using(options, work)");
-    const { engine, settings } = this.#open(options, true);
-    return await runLocked(engine, this.#kind(engine, settings), work);
+    const { engine, settings, kind } = this.#open(options, true);
+    return await runLocked(engine, kind(engine, settings), work);
   }
 
   /**
@@ -108,25 +121,30 @@ export class NamedLock<Fencing extends boolean = boolean> {
    * @throws everything that {@link Redlock.tryUsing} throws.
    */
   tryUsing<Value, Fenced extends Fencing = Fencing>(
-    options: UsingOptions<Fenced>,
+    options: UsingOptions<Fenced> & OwnOptions,
     work: Work<Value, NoInfer<Fenced>>,
   ): Promise<TryUsingResult<Value>>;
   /** Runs `work` under the lock if the lock is free, and skips it otherwise. */
   tryUsing<Value, Fenced extends Fencing = Fencing>(
     work: Work<Value, NoInfer<Fenced>>,
-    options?: UsingOptions<Fenced>,
+    options?: UsingOptions<Fenced> & OwnOptions,
   ): Promise<TryUsingResult<Value>>;
   async tryUsing<Value, Fenced extends Fencing>(
     ...args: TryArguments<Value, Fenced>
   ): Promise<TryUsingResult<Value>> {
     const [options, work] = sortArguments(args);
     checkWork(work, "tryUsing(options, work)");
-    const { engine, settings } = this.#open(options, true);
-    return await runIfFree(engine, this.#kind(engine, settings, tryPolicy(engine, options)), work);
+    const { engine, settings, kind } = this.#open(options, true);
+    return await runIfFree(engine, kind(engine, settings, tryPolicy(engine, options)), work);
   }
 
-  #open(options: UsingOptions | undefined, isUsing?: boolean): ReturnType<Redlock["~open"]> {
+  #open(
+    given: UsingOptions | undefined,
+    isUsing?: boolean,
+  ): ReturnType<Redlock["~open"]> & { readonly kind: LockKind } {
     const { engine, settings } = this.#redlock["~open"](this.#defaults, isUsing);
-    return { engine, settings: this.#redlock["~resolve"](options, settings) };
+    const own = given && this.#readOwnOptions?.(given);
+    const { options, kind } = own || { options: given, kind: this.#kind };
+    return { engine, kind, settings: this.#redlock["~resolve"](options, settings) };
   }
 }

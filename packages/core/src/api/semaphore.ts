@@ -1,10 +1,11 @@
 import { acquire } from "../acquire/acquire.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
+import type { UsingOptions } from "../base/options.ts";
 import { checkOption, type Rule } from "../base/validate.ts";
 import { createPermit, permitResource } from "../primitives/permit/permit.ts";
 import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
-import { type LockDefaults, NamedLock } from "./named-lock.ts";
+import { type LockDefaults, type LockKind, NamedLock } from "./named-lock.ts";
 import type { Redlock } from "./redlock.ts";
 
 const PERMITS: Rule = [
@@ -12,6 +13,17 @@ const PERMITS: Rule = [
   "an integer from 1 to 1,000",
   (permits: number) => Number.isInteger(permits) && permits >= 1 && permits <= 1_000,
 ];
+
+/** The option that only the calls of a semaphore have. */
+export interface PermitOptions {
+  /**
+   * How many permits the call takes, all at once: an integer from 1 to 1,000. Later calls do not pass it while it waits.
+   * Its commands grow with this number. Behind twemproxy it has to be 1.
+   *
+   * @defaultValue 1
+   */
+  readonly weight?: number | undefined;
+}
 
 /** What is known about the permits of a semaphore. */
 export interface SemaphoreInspection {
@@ -26,7 +38,8 @@ export interface SemaphoreInspection {
 /**
  * Lets at most `permits` holders work at the same time, on all machines together.
  *
- * Each permit is a lock of its own, whose name is in `lease.resources`. With `fencing`, tokens grow for each permit.
+ * A call takes one permit, or several with the option `weight`. Each permit is a lock of its own, whose name is in
+ * `lease.resources`. With `fencing`, tokens grow for each permit.
  *
  * @example
  * ```ts
@@ -39,7 +52,10 @@ export interface SemaphoreInspection {
  * });
  * ```
  */
-export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<Fencing> {
+export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
+  Fencing,
+  PermitOptions
+> {
   /** How many holders there can be. */
   readonly permits: number;
   readonly #redlock: Redlock<Fencing>;
@@ -50,13 +66,16 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<Fenc
    * @throws TypeError or RangeError for a wrong name or number.
    */
   constructor(redlock: Redlock<Fencing>, name: string, permits: number, defaults?: LockDefaults) {
-    super(
-      redlock,
-      name,
+    const withWeight =
+      (weight: number): LockKind =>
       (engine, settings, policy) =>
-        acquire(engine, createPermit(name, permits, settings), settings, policy),
-      defaults,
-    );
+        acquire(engine, createPermit(name, permits, settings, weight), settings, policy);
+    super(redlock, name, withWeight(1), defaults, (given: UsingOptions & PermitOptions) => {
+      if (!Object.hasOwn(given, "weight")) return undefined;
+      const { weight = 1, ...options } = given;
+      checkOption("weight", weight, PERMITS);
+      return { options, kind: withWeight(weight) };
+    });
     checkOption("permits", permits, PERMITS);
     this.permits = permits;
     this.#redlock = redlock;

@@ -55,6 +55,8 @@ export class ResourceHeldError extends RedlockError {
       owner?: string | undefined;
       /** Whether the same Redlock object holds the lock. */
       isLocal?: boolean;
+      /** What the message says about the lock, if no holder is the reason. */
+      state?: string;
     } = {},
   ) {
     const { owner, isLocal } = holder;
@@ -73,7 +75,11 @@ export class ResourceHeldError extends RedlockError {
     const local = isLocal
       ? ", by a lease of this same Redlock: locks are not reentrant (to nest plain locks, use reentrant() of redlatch/reentrant)"
       : "";
-    super(`${quoteNames(resources)} is ${state}${by}${left}${local}`, resources, votes);
+    super(
+      `${quoteNames(resources)} is ${holder.state ?? state}${by}${left}${local}`,
+      resources,
+      votes,
+    );
     this.remainingMs = remainingMs;
     this.owner = owner;
   }

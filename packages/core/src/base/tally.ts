@@ -81,11 +81,11 @@ export const isComplete = (tally: Tally): true | undefined =>
 
 /** The choice that most nodes have granted, and how many have. */
 export function findChoice(votes: Readonly<VotesByNode>): {
-  choice: number | undefined;
+  choice: string | undefined;
   grants: number;
 } {
   const choices = votes.flatMap((vote) => (vote as GrantedVote | undefined)?.choice ?? []);
-  const count = (choice: number | undefined): number =>
+  const count = (choice: string | undefined): number =>
     choices.filter((other) => other === choice).length;
   const [choice] = [...choices].sort((a, b) => count(b) - count(a));
   return { choice, grants: count(choice) };

@@ -76,6 +76,7 @@ function unknownOption(name: string, ofConstructor: Rules): string {
   if (Object.hasOwn(ofConstructor, name)) {
     return `${name} can only be set in the constructor`;
   }
+  if (name === "weight") return "weight can only be set in a call of a Semaphore";
   const meant = findMeantOption(name, Object.keys(ofConstructor));
   return `unknown option ${name}${meant ? `: did you mean ${meant}?` : ""}`;
 }

@@ -15,12 +15,12 @@ export interface GrantedVote {
   /** @deprecated Never set. `inspect` says how many wait. */
   readonly listeners?: number;
   /**
-   * Which of several keys the node has granted, from 0. Only grants of the same one add up to a majority.
+   * Which of several keys the node has granted. Only grants of the same ones add up to a majority.
    *
    * @internal
    */
-  readonly choice?: number;
-  /** Of a semaphore: the node granted another permit than most nodes. */
+  readonly choice?: string;
+  /** Of a semaphore: the node granted other permits than most nodes. */
   readonly countsAs?: "denied";
 }
 
@@ -71,7 +71,10 @@ export const keyValue = (token: string, owner: string | undefined): string =>
 export interface LineStatus {
   /** How many wait before this client. */
   readonly ahead: number;
-  /** How many holds it has to wait for after the present one. Readers next to each other share a hold. */
+  /**
+   * How many holds it has to wait for after the present one. Readers next to each other share a hold, and a heavy waiter
+   * has one for each permit.
+   */
   readonly holdsAhead: number;
   /** When to ask again. */
   readonly delayMs: number;

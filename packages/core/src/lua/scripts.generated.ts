@@ -154,11 +154,15 @@ end
 local function readEntries(line)
   local stored, now, ownName, ownRole = line.stored, line.now, line.ownName, line.ownRole
   local entries, waitersAhead, holdsAhead, lastDeadline = {}, 0, 0, now
-  local previousRole
+  local previousRole, previousName
   for at = 54 + 1, #stored - 38 + 1, 38 do
     local entry = stored:sub(at, at + 38 - 1)
     local deadline, name, role = readNumber(entry, 1), entry:sub(14), entry:sub(38)
-    if name ~= ownName and deadline > now and deadline < now + 5000 then
+    local weight = role == 'w' and 1 or readWeight(role)
+    if weight > 1 then name, role = name:sub(1, -2) .. 'w', 'w' end
+    local isCopy = weight > 1 and name == previousName
+    previousName = name
+    if name ~= ownName and not isCopy and deadline > now and deadline < now + 5000 then
       entries[#entries + 1] = entry
       if ownName and name > ownName then
         if role == 'w' then line.hasWriterBehind = true end
@@ -166,7 +170,7 @@ local function readEntries(line)
         waitersAhead = #entries
         lastDeadline = math.max(lastDeadline, deadline)
         local sharesHold = role ~= 'w' and (ownRole == 'r' or previousRole == 'r')
-        if not sharesHold then holdsAhead = holdsAhead + 1 end
+        if not sharesHold then holdsAhead = holdsAhead + weight end
         previousRole = role
       end
     end
@@ -190,6 +194,7 @@ local function readLine(visit)
     pace = math.min(readNumber(stored, 43), 12000),
     isPaceGuessed = stored:sub(43, 43) == '+',
     ownRole = ownRole,
+    ownWeight = visit.weight,
     ownName = visit.waiter and visit.waiter .. ownRole,
   }
   readEntries(line)
@@ -197,6 +202,8 @@ local function readLine(visit)
 end
 local function writeLine(line)
   local entries = table.concat(line.entries, '', 1, math.min(#line.entries, 128))
+  local first = line.entries[1]
+  if first then entries = first:rep(math.min(readWeight(first), 64) - 1) .. entries end
   local isRenewed = line.ownName and line.stored ~= ''
   if not isRenewed and entries == line.stored:sub(54 + 1) then return nil end
   local format = line.isPaceGuessed and '%012.0f%012.0f%012.0f%+012.3f' or '%012.0f%012.0f%012.0f%012.3f'
@@ -228,13 +235,14 @@ local function learnFromFreeLock(line, permits)
 end
 local function planNextVisit(line, isFree)
   local pace, heldMs, isAlone = line.pace, line.now - line.moved, #line.entries == 0
+  local ownPace = pace * line.ownWeight
   local firstWaiterMs
   if pace == 0 then
     firstWaiterMs = math.max(25, heldMs) * (isAlone and 2 or 1)
   elseif isAlone then
-    firstWaiterMs = math.max(2 * pace / 8, heldMs - 1.5 * pace)
+    firstWaiterMs = math.max(2 * ownPace / 8, heldMs - 1.5 * ownPace)
   else
-    firstWaiterMs = math.max(pace, heldMs) / 8
+    firstWaiterMs = math.max(ownPace, heldMs) / 8
   end
   local perHoldMs = pace > 0 and 0.75 * pace or 25 / 4
   local delayMs = math.min(firstWaiterMs + line.holdsAhead * perHoldMs, 1500)
@@ -244,7 +252,9 @@ end
 local function standInLine(line, delayMs, slackMs)
   if not line.ownName then return end
   local deadline = line.now + delayMs + slackMs
-  table.insert(line.entries, line.waitersAhead + 1, formatEntry(deadline, '-', line.ownName))
+  local name = line.ownName
+  if line.ownWeight > 1 then name = name:sub(1, -2) .. formatWeight(line.ownWeight) end
+  table.insert(line.entries, line.waitersAhead + 1, formatEntry(deadline, '-', name))
   line.lastTicket = math.max(line.lastTicket, readNumber(line.ownName, 1))
 end
 local function countBeforeOwnProcess(line)
@@ -254,7 +264,8 @@ local function countBeforeOwnProcess(line)
   end
   return line.waitersAhead
 end
-local function callNext(line, channel, count, skipsCalled)
+local function callNext(line, channel, count, skipsCalled, permits)
+  local permitsLeft = permits or 1
   for at = 1, count do
     local entry = line.entries[at]
     local wasCalled = entry:sub(13, 13) == 'c'
@@ -263,13 +274,15 @@ local function callNext(line, channel, count, skipsCalled)
       if channel then redis.pcall('PUBLISH', channel .. ':' .. readProcessId(entry), '') end
     end
     local sharesWithNext = isReader(entry) and isReader(line.entries[at + 1])
-    if not sharesWithNext and not (wasCalled and skipsCalled) then return end
+    if not sharesWithNext and not (wasCalled and skipsCalled) then permitsLeft = permitsLeft - readWeight(entry) end
+    if permitsLeft <= 0 then return end
   end
 end
 local function acquireInLine(visit, acquire, permits)
   local line = readLine(visit)
   if not line then return (acquire(0)) end
-  local reply, taken = acquire(line.holdsAhead, line.hasWriterBehind)
+  local firstAhead = line.waitersAhead > 0 and line.entries[1]
+  local reply, taken, sparePermits = acquire(line.holdsAhead, line.hasWriterBehind, firstAhead)
   if type(reply) == 'table' then return reply end
   local isLeftToOthers = reply == 0
   local isGranted = not taken and not isLeftToOthers
@@ -279,6 +292,7 @@ local function acquireInLine(visit, acquire, permits)
     if isGranted then line.moved = line.now end
   end
   if isGranted then
+    if sparePermits then callNext(line, visit.channel, #line.entries, true, sparePermits) end
     writeLine(line)
     return reply
   end
@@ -304,7 +318,7 @@ local function releaseInLine(visit, reply, isFreed)
       local nobody = string.rep('0', 12 + 12) .. 'w'
       table.insert(line.entries, 1, formatEntry(line.now + 200, 'c', nobody))
     elseif isFreed or (wasFirst and heldNothing) then
-      callNext(line, visit.channel, #line.entries, isFreed)
+      callNext(line, visit.channel, #line.entries, isFreed, line.ownWeight)
     end
   end
   writeLine(line)
@@ -467,6 +481,7 @@ const INCLUDE_VISIT = `local function readVisit(lineKeys, options)
     stored = longest,
     waiter = options.waiter,
     isReader = options.role == 'reader',
+    weight = tonumber(options.weight or 1),
     slackMs = tonumber(options.slack or 0),
     channel = options.wake,
     action = options.action,
@@ -482,6 +497,18 @@ local function replyWithoutLine(visit, reply, taken)
   if not taken or not visit.number then return reply end
   local emptyLine = {waitersAhead = 0, holdsAhead = 0, lastTicket = 0, number = visit.number}
   return withStatus(reply, emptyLine, 0, taken)
+end
+`;
+
+const INCLUDE_WEIGHTS = `local function readWeight(entry)
+  local code = entry:byte(-1)
+  if code <= 32 or code > 105 then return 1 end
+  return math.floor(1.1 ^ (code - 32))
+end
+local function formatWeight(weight)
+  for code = 32, 105 do
+    if readWeight(string.char(code)) >= weight then return string.char(code) end
+  end
 end
 `;
 
@@ -582,9 +609,10 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "596d424e50fb6dac83cb3cc315f21ee23d78aa59",
+  "e02853dfad192656c2fe0538d1044bada077588c",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `local options = readOptions(ARGV)
 local keys = splitKeys(KEYS, options)
@@ -596,7 +624,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "b896d8ca80458761d370dcdb1166007b17c54028",
+  "de7db6d24a39c639bae43bd63e5f1b68db56fe6c",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -624,6 +652,7 @@ end
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `return acquireInLine(visit, acquire, 1)
 `,
@@ -643,7 +672,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "43d8bc82fe6d49c3e964bb1e091cb3e0488042e4",
+  "2e42bc503cdaaa66165c537d91ff625a5a71c496",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -670,13 +699,14 @@ local reply, taken = readHolder()
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return reply end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `return inspectLine(visit, reply, taken)
 `,
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "9f503b85072a3f262a129c7d4f8dbef681cb8ce8",
+  "2696696e559cb36207b210ae11f536afd5a5a940",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -695,6 +725,7 @@ local reply, isFreed = release(keys.own)
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return reply end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `releaseInLine(visit, reply, isFreed)
 return reply
@@ -817,7 +848,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "2c6c0941c08aecee61b40a92643d2c8b47b43610",
+  "af46ebeaa83829530dd29aa42477f5da0601db71",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -829,46 +860,68 @@ export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
   `local value, ttl = ARGV[1], ARGV[2]
 local options = readOptions(ARGV)
 local keys = splitKeys(KEYS, options)
-local permits = keys.own
-local function describeHolders(holders)
+local permits, weight = keys.own, tonumber(options.weight or 1)
+local function describeHolders(taken, holders)
   local first, shortestMs = 1, -1
-  for number, key in ipairs(permits) do
+  for at, key in ipairs(taken) do
     local leftMs = redis.call('PTTL', key)
-    if leftMs >= 0 and (shortestMs < 0 or leftMs < shortestMs) then first, shortestMs = number, leftMs end
+    if leftMs >= 0 and (shortestMs < 0 or leftMs < shortestMs) then first, shortestMs = at, leftMs end
   end
   return redis.sha1hex(table.concat(holders, ' ')) .. '/held ' .. shortestMs .. ' ' .. holders[first]
 end
-local function takePermit(ahead)
-  local holders, free = {}, {}
-  local ours
-  for number, key in ipairs(permits) do
-    local holder = redis.call('GET', key)
-    holders[number] = holder
-    if holder == value then ours = number end
-    if not holder then free[#free + 1] = number end
+local function setKeysOfPermits(numbers)
+  local chosen, fences = {}, keys.fences and {}
+  for at, number in ipairs(numbers) do
+    chosen[at] = permits[number]
+    if fences then fences[at] = keys.fences[number] end
   end
-  if not ours and #free == 0 then return describeHolders(holders), 1 end
-  if not ours and #free <= ahead then return 0 end
-  local chosen = ours or free[1]
-  local fences = keys.fences and {keys.fences[chosen]}
-  local reply, taken = acquireKeys({permits[chosen]}, fences, value, ttl, options, 0)
+  local reply, taken = acquireKeys(chosen, fences, value, ttl, options, 0)
   local isError = type(reply) == 'table'
   if isError or reply == 0 then return reply end
-  return chosen .. '/' .. reply, taken
+  return table.concat(numbers, '_') .. '/' .. reply, taken and 1
+end
+local free = {}
+local function takePermits(ahead)
+  local ours, taken, holders = {}, {}, {}
+  for number, key in ipairs(permits) do
+    local holder = redis.call('GET', key)
+    if not holder then
+      free[#free + 1] = number
+    elseif holder == value then
+      ours[#ours + 1] = number
+    else
+      taken[#taken + 1] = key
+      holders[#taken] = holder
+    end
+  end
+  local missing = weight - #ours
+  if #free < missing then return describeHolders(taken, holders), 1 end
+  if missing > 0 and #free < ahead + missing then return 0 end
+  local numbers = copyRange(ours, 1, math.min(#ours, weight))
+  for at = 1, missing do
+    numbers[#numbers + 1] = free[at]
+  end
+  return setKeysOfPermits(numbers)
 end
 local function acquire(ahead)
-  return acquireWithGuard(keys.marker, options, ahead, takePermit)
+  return acquireWithGuard(keys.marker, options, ahead, takePermits)
 end
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
-  `return acquireInLine(visit, acquire, #permits)
+  `local function acquireBehind(ahead, _, firstAhead)
+  local reply, taken = acquire(ahead)
+  if reply == 0 and firstAhead and #free < readWeight(firstAhead) then return reply, 1 end
+  return reply, taken, weight > 1 and #free > weight and #free - weight
+end
+return acquireInLine(visit, acquireBehind, #permits)
 `,
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "09992d45d07908e728ee26cefd55d32b6e66df3c",
+  "38add98c0a4fcf4484c66a233c8fd0304af8d85c",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -882,6 +935,7 @@ local reply = ours > 0 and 1 or 0
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return reply end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `releaseInLine(visit, reply, isFreed)
 return reply
@@ -889,7 +943,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "9f95c5781a46e20964d2a6d876a7f461dafdeeba",
+  "c7463f48a9f3626c858e0ef3e908c6eae5ad1ed8",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -922,6 +976,7 @@ end
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `return acquireInLine(visit, acquire, 1)
 `,
@@ -1007,7 +1062,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "9c901e2f6ef06208af5b49e12dbd1879c5d80394",
+  "f8441e7c9e86c0b82893a7052becd9eab2743e48",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -1032,6 +1087,7 @@ if isFreed then publishOnChannels(ARGV) end
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return reply end
 `,
+  INCLUDE_WEIGHTS,
   INCLUDE_LINE,
   `releaseInLine(visit, reply, isFreed)
 return reply

@@ -33,7 +33,7 @@ export class Claim implements Contents, ReleasedKeys {
   /** What the nodes were asked for, and what a majority has granted. They differ if nodes have a choice. */
   readonly #asked: Primitive;
   #primitive: Primitive;
-  #choice: number | undefined;
+  #choice: string | undefined;
   #fence: number | undefined;
   /** The answers to the acquisition. Not their broadcast, which would stay in memory as long as the lease. */
   #votesByNode: Readonly<VotesByNode> = [];
@@ -135,7 +135,7 @@ export class Claim implements Contents, ReleasedKeys {
    */
   accept(deadline: Instant): Broadcast | undefined {
     if (this.#asked.narrow) {
-      this.#choice = findChoice(this.#votesByNode).choice ?? 0;
+      this.#choice = findChoice(this.#votesByNode).choice as string;
       this.#primitive = this.#asked.narrow(this.#choice);
     }
     if (this.#fence === undefined) return undefined;
@@ -215,13 +215,11 @@ export class Claim implements Contents, ReleasedKeys {
     if (choice === this.#choice) return;
     this.keyStates.forgetPromise(index);
     const node = this.#node(index);
-    if (choice !== undefined)
-      requestVote(
-        node,
-        this.#asked.narrow(choice).release(node, this, 0),
-        this.writeOptions,
-        () => {},
-      );
+    if (choice !== undefined) {
+      // The keys that have won stay, because their release could arrive after the repair.
+      const surplus = this.#asked.narrow(choice, this.#choice);
+      requestVote(node, surplus.release(node, this, 0), this.writeOptions, () => {});
+    }
     this.repair(index, this.keyStates.leftMs, ({ outcome }) => {
       // The node may have granted our key to the new holder of another one, who takes it back now, too.
       if (outcome === "denied") this.repair(index, this.keyStates.leftMs);

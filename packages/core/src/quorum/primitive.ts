@@ -15,8 +15,10 @@ export type BuildCall = (node: RedisNode, contents: Contents, ms: number) => Scr
 
 /** How the calls for a kind of lock share it. A plain lock has a capacity of 1, and none of the other properties. */
 export interface Sharing {
-  /** How many holders there can be. */
+  /** How many holders of weight 1 there can be. */
   readonly capacity: number;
+  /** How much of the capacity a call takes, if not 1. A call that takes more is heavy: later ones leave it its room. */
+  readonly weight?: number;
   /** Whether holders work side by side. Then several calls of a process compete at once, until one is refused. */
   readonly hasSeveralHolders?: boolean;
   /** Whether all its calls can get in where one has. They share one hold in the line, and pass it together. */
@@ -49,7 +51,7 @@ export interface Primitive extends Sharing {
   /** For each resource: the key after which its line of waiters is named. Empty if there can be no line. */
   readonly lines: readonly string[];
   /** What errors call this kind if the nodes cannot have it. Absent for the plain lock, which every node has. */
-  readonly label?: string;
+  readonly label?: string | undefined;
   /** Whether its release ignores the token. A late one would undo the next attempt, so it is sent once, and at once. */
   readonly ignoresToken?: boolean;
   /** Whether each release concerns all waiters, so that they are told of it even if this process goes on with the lock. */
@@ -71,11 +73,13 @@ export interface Primitive extends Sharing {
   /** Reads who holds the keys. */
   readonly read: BuildCall;
 
-  /** If nodes choose among several keys: the lock on one `choice` of their votes. */
-  narrow?(choice: number): Primitive;
+  /** If nodes choose among several keys: the lock on one `choice` of their votes, without the keys of `except`. */
+  narrow?(choice: string, except?: string): Primitive;
   /** What to ask for after an attempt has failed, and whether that continues the same attempt. */
   retry?(votes: readonly Vote[]): { readonly primitive: Primitive; readonly isImmediate: boolean };
 }
+
+export const getWeight = ({ weight = 1 }: Sharing): number => weight;
 
 /** Adds to a command for one node. */
 export type WrapCall = (node: RedisNode, call: ScriptCall) => ScriptCall;

@@ -78,6 +78,10 @@ export const nextTicket = (statuses: readonly LineStatus[]): number =>
 export const isNextInLine = (statuses: readonly LineStatus[]): boolean =>
   statuses.every(({ holdsAhead }) => holdsAhead === 0);
 
+/** Whether one of the waiters ahead needs several permits. */
+export const hasHeavyWaiterAhead = (statuses: readonly LineStatus[]): boolean =>
+  statuses.some(({ ahead, holdsAhead }) => holdsAhead > ahead);
+
 /** What the nodes that have denied say about their lines. */
 export const readLineStatuses = (votes: readonly Vote[]): readonly LineStatus[] =>
   votes.flatMap((vote) => readDenial(vote).line ?? []);

@@ -1,4 +1,4 @@
-import type { Primitive } from "../quorum/primitive.ts";
+import { getWeight, type Primitive } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
@@ -10,27 +10,30 @@ import type { Succession } from "./streak.ts";
  * one competes with other processes. A call uses this class through its `Turn`.
  *
  * A call that cannot have all its resources yet is passed by calls that want only some of them. It keeps no resource
- * while it waits for another one, which rules out deadlocks.
+ * while it waits for another one, which rules out deadlocks. A call that waits for several permits is never passed.
  */
 export class LocalQueue {
   readonly #queues = new Map<string, ResourceQueue>();
+  #calls = 0;
 
   /** Puts a call at the end of its queues. */
   enter(entry: QueueEntry): void {
     const { queues } = entry.primitive;
+    entry.number = this.#calls++;
+    if (entry.isTooHeavy) return;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
       if (queues.length === 1 && queue.waiting.size > 0) {
         queue.arrival ??= {};
         entry.arrival = queue.arrival;
       }
-      queue.waiting.add(entry);
+      queue.addWaiting(entry);
     }
   }
 
   /** What the calls in the queue of `entry` know of each other's attempts, if they share them. */
   getAttemptRecord(entry: QueueEntry): AttemptRecord | undefined {
-    if (!entry.primitive.sharesAttempts) return undefined;
+    if (!entry.primitive.sharesAttempts || entry.isTooHeavy) return undefined;
     const queue = this.#queue(entry.primitive.queues[0] as string, entry);
     queue.attempts ??= {};
     return queue.attempts;
@@ -52,7 +55,7 @@ export class LocalQueue {
   /** How many other calls wait in the longest of its queues. */
   countOthers({ primitive }: QueueEntry): number {
     const lengths = primitive.queues.map((name) => this.#queues.get(name)?.waiting.size ?? 1);
-    return Math.max(...lengths) - 1;
+    return Math.max(1, ...lengths) - 1;
   }
 
   /**
@@ -111,8 +114,8 @@ export class LocalQueue {
     entry.lease = lease;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
-      queue.competitors--;
-      const hasWaited = queue.waiting.delete(entry);
+      queue.noteHolder(entry);
+      const hasWaited = queue.deleteWaiting(entry);
       if (!hasWaited) continue;
       // Where one reader has got in, all can.
       queue.maxCompetitors = isReader ? Infinity : queue.maxCompetitors + 1;
@@ -123,7 +126,8 @@ export class LocalQueue {
   /** Removes a call that has given up or released its lock. Its successor, if it has one, competes in its place. */
   leave(entry: QueueEntry, successor?: QueueEntry, succession?: Succession): void {
     const { queues } = entry.primitive;
-    for (const name of queues) this.#queues.get(name)?.waiting.delete(entry);
+    entry.number = undefined;
+    for (const name of queues) this.#queues.get(name)?.deleteWaiting(entry);
     if (successor?.onTurn) this.#wake(successor, succession);
     this.#activate(entry, []);
     this.#unblock(entry);
@@ -160,11 +164,19 @@ export class LocalQueue {
     return undefined;
   }
 
-  /** A holder in this process, if it leaves no room in one of these queues. */
-  findHolder(names: readonly string[]): QueueEntry | undefined {
+  /** The call that keeps `tryAcquire` from asking the nodes: a holder, a heavy call that waits, or itself if it is too heavy. */
+  findObstacle(entry: QueueEntry): QueueEntry | undefined {
+    if (entry.isTooHeavy) return entry;
+    const { queues } = entry.primitive;
+    const holder = this.findHolder(queues, getWeight(entry.primitive));
+    return holder ?? this.#queues.get(queues[0] as string)?.findHeavyBefore(entry);
+  }
+
+  /** A holder in this process, if the holders leave no room for this weight in one of these queues. */
+  findHolder(names: readonly string[], weight = 1): QueueEntry | undefined {
     for (const name of names) {
       const queue = this.#queues.get(name);
-      if (!queue?.isHeldCompletely) continue;
+      if (!queue?.isHeld(weight)) continue;
       const holder = queue.active.find(({ lease }) => lease);
       if (holder?.lease?.possibleMs()) return holder;
     }
@@ -175,13 +187,13 @@ export class LocalQueue {
   #removeExpiredHolders(entry: QueueEntry): void {
     // The empty callback marks the call as parked, so that `#admit` may choose it.
     entry.onTurn = () => {};
-    this.findHolder(entry.primitive.queues);
+    this.findHolder(entry.primitive.queues, getWeight(entry.primitive));
     entry.onTurn = undefined;
   }
 
   /**
    * The call that comes before `entry`: it has one of the same resources, or waits for nothing but these, or has
-   * reserved one.
+   * reserved one. A call that is too heavy is its own predecessor.
    *
    * @param leaving - A holder whose room counts as free.
    */
@@ -190,19 +202,25 @@ export class LocalQueue {
     isLast = false,
     leaving?: QueueEntry,
   ): QueueEntry | undefined {
-    const { queues, capacity, hasSeveralHolders } = entry.primitive;
+    const { queues, hasSeveralHolders } = entry.primitive;
     if (entry.activeIn === queues) return undefined;
+    if (entry.isTooHeavy) return entry;
+    const weight = getWeight(entry.primitive);
     for (const name of queues) {
       const queue = this.#queue(name, entry);
-      const getsRoom = leaving?.activeIn.includes(name) && queue.active.length <= capacity;
-      if (queue.isFull && !entry.activeIn.includes(name) && !getsRoom) return queue.findBlocker();
+      const getsRoom =
+        leaving?.activeIn.includes(name) && queue.hasRoom(weight - getWeight(leaving.primitive));
+      if (queue.isFull(weight) && !entry.activeIn.includes(name) && !getsRoom)
+        return queue.findBlocker();
     }
-    // Calls for a permit or a read lock need only room.
-    if (hasSeveralHolders) return undefined;
     const comesFirst = (earlier: QueueEntry): boolean =>
       (earlier.reserves && !isLast) || earlier.isWithin(entry);
     for (const name of queues) {
-      const earlier = this.#queue(name, entry).findEarlier(entry, comesFirst);
+      const queue = this.#queue(name, entry);
+      // Calls for a permit or a read lock need only room that no heavy call waits for.
+      const earlier = hasSeveralHolders
+        ? queue.findHeavyBefore(entry)
+        : queue.findEarlier(entry, comesFirst);
       if (!earlier) continue;
       earlier.hasBlocked = true;
       return earlier;
@@ -213,7 +231,7 @@ export class LocalQueue {
   /** Whether a call whose time is over asks the nodes although it is not its turn. */
   #mayPass(entry: QueueEntry): boolean {
     const { queues, sharesAttempts } = entry.primitive;
-    if (sharesAttempts) return this.#queue(queues[0] as string, entry).isWorthAsking;
+    if (sharesAttempts) return this.#queue(queues[0] as string, entry).isWorthAsking(entry);
     // It does if the calls before it hold nothing and need other resources, too, because then the lock may stay free.
     const wantsNoMore = (other: QueueEntry): boolean => other.isWithin(entry);
     return queues.every((name) => {
@@ -230,15 +248,9 @@ export class LocalQueue {
     const before = entry.activeIn;
     if (before === names) return;
     entry.activeIn = names;
-    for (const name of before) {
-      const queue = this.#queue(name, entry);
-      queue.active.splice(queue.active.indexOf(entry), 1);
-      if (!entry.lease) queue.competitors--;
-    }
+    for (const name of before) this.#queue(name, entry).deactivate(entry);
     for (const name of names) {
-      const queue = this.#queue(name, entry);
-      queue.active.push(entry);
-      queue.competitors++;
+      this.#queue(name, entry).activate(entry);
       entry.reserves = false;
     }
     for (const name of before) this.#admit(name);
@@ -256,8 +268,12 @@ export class LocalQueue {
     const queue = this.#queues.get(name);
     if (!queue) return;
     for (const next of queue.waiting) {
-      if (queue.isFull || queue.competitors >= queue.waiting.size) return;
+      if (queue.isFull(1) || queue.competitors >= queue.waiting.size) return;
       if (next.onTurn && !this.#findPredecessor(next)) this.#wake(next, succession);
+      if (getWeight(next.primitive) > 1 && next.isKeptWaiting) {
+        next.hasBlocked = true;
+        return;
+      }
     }
   }
 

@@ -153,6 +153,7 @@ export class Place {
       lines: this.#ownLines,
       waiter: this.#ticket,
       isReader: this.#primitive.isReader,
+      weight: this.#primitive.weight,
       wakesUp: this.#settings.wakeUp,
       ...details,
     });

@@ -1,6 +1,6 @@
 import { type RedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
-import type { Primitive } from "../quorum/primitive.ts";
+import { getWeight, type Primitive } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
 import type { Succession } from "./streak.ts";
 
@@ -20,6 +20,8 @@ export class QueueEntry {
 
   /* Only the queue writes the following fields. */
 
+  /** Later calls have larger numbers. Undefined unless it has entered the queue, and not left it yet. */
+  number: number | undefined;
   /** The queues in which it competes or holds. */
   activeIn: readonly string[] = [];
   lease: QueuedLease | undefined;
@@ -40,6 +42,16 @@ export class QueueEntry {
     this.settings = settings;
   }
 
+  /** Whether it would not fit even if nobody held the resource. It has no place among the waiting calls. */
+  get isTooHeavy(): boolean {
+    return getWeight(this.primitive) > this.primitive.capacity;
+  }
+
+  /** Whether a call without a lease waits for its turn, or has been refused. Otherwise it makes its first attempt. */
+  get isKeptWaiting(): boolean {
+    return this.activeIn.length === 0 || this.createRefusal !== undefined;
+  }
+
   /** Whether this call wants no resource that `other` does not want. */
   isWithin(other: QueueEntry): boolean {
     return this.primitive.queues.every((name) => other.primitive.queues.includes(name));
@@ -47,13 +59,22 @@ export class QueueEntry {
 
   /** The error of this call after it has waited for another one in vain: who has the lock, as far as this process knows. */
   createLocalRefusal(predecessor: QueueEntry): RedlockError {
-    const { resources } = this.primitive;
+    const { resources, capacity } = this.primitive;
+    if (this.isTooHeavy) {
+      const state = `limited to ${capacity} permits, and the call needs ${getWeight(this.primitive)}: raise the limit or lower the weight`;
+      return new ResourceHeldError(resources, [], { state });
+    }
     // A holder in this process knows best, and then this call's own last attempt.
     const prefersOwnAttempt = !predecessor.lease && this.createRefusal !== undefined;
     const { lease, createRefusal } = prefersOwnAttempt ? this : predecessor;
     const remainingMs = lease?.possibleMs();
     const isLocal = Boolean(remainingMs);
     if (!isLocal && createRefusal) return createRefusal(resources);
+    const weight = getWeight(predecessor.primitive);
+    if (!lease && weight > 1)
+      return new ResourceHeldError(resources, [], {
+        state: `kept for an earlier call that needs ${weight} permits`,
+      });
     const owner = lease?.lock.owner;
     return new ResourceHeldError(resources, lease?.lock.claim.votes, {
       remainingMs,

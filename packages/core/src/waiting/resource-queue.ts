@@ -1,9 +1,10 @@
+import { getWeight } from "../quorum/primitive.ts";
 import type { Arrival, QueueEntry } from "./queue-entry.ts";
 import type { AttemptRecord } from "./shared-attempts.ts";
 
 /** The calls of this process for one resource. Only `LocalQueue` changes it. */
 export class ResourceQueue {
-  /** How many holders there can be. */
+  /** How many holders of weight 1 there can be. */
   readonly capacity: number;
   /** The calls that hold the resource or compete for it. */
   readonly active: QueueEntry[] = [];
@@ -17,6 +18,11 @@ export class ResourceQueue {
   arrival: Arrival | undefined;
   /** Only for permits and read locks. */
   attempts: AttemptRecord | undefined;
+  /** The waiting calls with a weight above 1. */
+  #heavy: Set<QueueEntry> | undefined;
+  /** The weights of all active calls, and of the holders among them. */
+  #activeWeight = 0;
+  #heldWeight = 0;
 
   constructor(capacity: number) {
     this.capacity = capacity;
@@ -26,29 +32,79 @@ export class ResourceQueue {
     return this.active.length === 0 && this.waiting.size === 0;
   }
 
-  /** Whether no further call may compete. */
-  get isFull(): boolean {
-    return this.active.length >= this.capacity || this.competitors >= this.maxCompetitors;
+  addWaiting(entry: QueueEntry): void {
+    this.waiting.add(entry);
+    if (getWeight(entry.primitive) === 1) return;
+    this.#heavy ??= new Set();
+    this.#heavy.add(entry);
   }
 
-  /** Whether calls of this process hold all that there is of the resource. */
-  get isHeldCompletely(): boolean {
-    return this.active.length - this.competitors >= this.capacity;
+  /** Returns whether the call has waited. */
+  deleteWaiting(entry: QueueEntry): boolean {
+    this.#heavy?.delete(entry);
+    return this.waiting.delete(entry);
+  }
+
+  /** Adds a call to the active ones, as a competitor. */
+  activate(entry: QueueEntry): void {
+    this.active.push(entry);
+    this.competitors++;
+    this.#activeWeight += getWeight(entry.primitive);
+  }
+
+  /** Notes that a competitor has become a holder. */
+  noteHolder(entry: QueueEntry): void {
+    this.competitors--;
+    this.#heldWeight += getWeight(entry.primitive);
+  }
+
+  deactivate(entry: QueueEntry): void {
+    const weight = getWeight(entry.primitive);
+    this.active.splice(this.active.indexOf(entry), 1);
+    this.#activeWeight -= weight;
+    if (entry.lease) this.#heldWeight -= weight;
+    else this.competitors--;
+  }
+
+  /** Whether the active calls leave this much of the capacity. */
+  hasRoom(weight: number): boolean {
+    return this.#activeWeight + weight <= this.capacity;
+  }
+
+  /** Whether no further call of this weight may compete. */
+  isFull(weight: number): boolean {
+    return !this.hasRoom(weight) || this.competitors >= this.maxCompetitors;
+  }
+
+  /** Whether calls of this process hold so much of the resource that this weight does not fit. */
+  isHeld(weight: number): boolean {
+    return this.#heldWeight + weight > this.capacity;
   }
 
   /**
-   * Whether the last attempt of a call that shares attempts may find room. It cannot if this process holds everything or
-   * is about to get it. More attempts would only split the vote.
+   * Whether a call that shares attempts makes its last one out of turn. It does not if this process holds everything or is
+   * about to get it, because more attempts would only split the vote. Nor does it take the room of a heavy call.
    */
-  get isWorthAsking(): boolean {
+  isWorthAsking(entry: QueueEntry): boolean {
+    if (entry.isTooHeavy || this.findHeavyBefore(entry)) return false;
     const isAnyRefused = this.active.some(({ lease, createRefusal }) => !lease && createRefusal);
-    return this.active.length < this.capacity || isAnyRefused;
+    return this.hasRoom(getWeight(entry.primitive)) || isAnyRefused;
   }
 
   /** The call for which others wait while the queue is full: the last competitor, or else the last holder. */
   findBlocker(): QueueEntry | undefined {
     if (this.competitors > 0) return this.active.findLast(({ lease }) => lease === undefined);
     return this.active.findLast(({ lease }) => lease !== undefined);
+  }
+
+  /** The first heavy call that has come before `entry` and is kept waiting. Lighter calls could pass it forever. */
+  findHeavyBefore({ number = Infinity }: QueueEntry): QueueEntry | undefined {
+    if (!this.#heavy) return undefined;
+    for (const heavy of this.#heavy) {
+      if ((heavy.number as number) >= number) break;
+      if (heavy.isKeptWaiting) return heavy;
+    }
+    return undefined;
   }
 
   /** The first of the calls that wait before `entry` that matches. */

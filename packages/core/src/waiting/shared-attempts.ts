@@ -1,5 +1,7 @@
+import type { Vote } from "../base/vote.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
+import { hasHeavyWaiterAhead, readLineStatuses } from "./lines.ts";
 import type { CreateRefusal } from "./queue-entry.ts";
 
 /** A call relies only on attempts from the last quarter of its wait. An older one may have missed many releases. */
@@ -16,6 +18,8 @@ export interface AttemptRecord {
   last?:
     | { readonly sentMs: number; readonly outcome: Promise<CreateRefusal | undefined> }
     | undefined;
+  /** Whether the latest visit to the line has found a heavy waiter of another process ahead. */
+  isBehindHeavyWaiter?: boolean;
 }
 
 /**
@@ -34,6 +38,16 @@ export class SharedAttempts {
     this.#record = record;
     this.#clock = clock;
     this.#startMs = clock.monotonicMs();
+  }
+
+  get isBehindHeavyWaiter(): boolean {
+    return this.#record.isBehindHeavyWaiter === true;
+  }
+
+  /** Notes what the nodes have said about their lines, if anything. */
+  noteLine(votes: readonly Vote[]): void {
+    const statuses = readLineStatuses(votes);
+    if (statuses.length > 0) this.#record.isBehindHeavyWaiter = hasHeavyWaiterAhead(statuses);
   }
 
   /** Resolves with the refusal that this call may accept now that its time is over, if there is one. */

@@ -1,9 +1,10 @@
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
 import { remainingMs } from "../base/validity.ts";
+import type { Vote } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { Broadcast } from "../quorum/broadcast.ts";
-import type { Primitive } from "../quorum/primitive.ts";
+import { getWeight, type Primitive } from "../quorum/primitive.ts";
 import { readClocks } from "../runtime/clock.ts";
 import type { CancellableWait } from "./cancellable-wait.ts";
 import type { HeldLock, QueuedLease } from "./held-lock.ts";
@@ -58,6 +59,11 @@ export class Turn {
 
   get hasLease(): boolean {
     return this.entry.lease !== undefined;
+  }
+
+  /** Whether a call of this process has lately found a heavy waiter ahead in the line. */
+  get isBehindHeavyWaiter(): boolean {
+    return this.#shared?.isBehindHeavyWaiter === true;
   }
 
   /** Joins the local queue. */
@@ -131,13 +137,21 @@ export class Turn {
   /** If a kind of turn has this method, it is told of each attempt that has begun. */
   watchAttempt?(attempt: Promise<unknown>): void;
 
+  /** Lets the other calls know what the votes of an attempt say about the line. */
+  noteLine(votes: readonly Vote[]): void {
+    this.#shared?.noteLine(votes);
+  }
+
   /**
    * Notes a failed attempt. Returns whether the call keeps its turn, or has to wait for an earlier call.
    *
    * @param isConclusive - Whether the attempts of other calls would have failed, too.
    */
   noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
-    this.#shared?.end(isConclusive ? createRefusal : undefined);
+    // The refusal of a heavy call says nothing about a lighter one.
+    const appliesToAll =
+      (isConclusive || this.isBehindHeavyWaiter) && getWeight(this.primitive) === 1;
+    this.#shared?.end(appliesToAll ? createRefusal : undefined);
     return this.queue.fail(this.entry, createRefusal);
   }
 
@@ -247,11 +261,11 @@ export class Turn {
   }
 }
 
-/** The turn of `tryAcquire`. It does not wait in the local queue, and only looks whether this process has the lock. */
+/** The turn of `tryAcquire`. It does not wait in the local queue, and only looks whether this process is in the way. */
 export class ImmediateTurn extends Turn {
   override request(): void {
-    const holder = this.queue.findHolder(this.primitive.queues);
-    if (holder) throw this.entry.createLocalRefusal(holder);
+    const obstacle = this.queue.findObstacle(this.entry);
+    if (obstacle) throw this.entry.createLocalRefusal(obstacle);
   }
 
   override tryBegin(): boolean {

@@ -20,11 +20,13 @@ export interface Visit {
   readonly action?: "undo" | "leave" | "keepFree";
   /** For a release: how long the lock was held. */
   readonly heldMs?: number;
+  /** For a release: how many permits the caller has held or wanted. An acquisition has that option already. */
+  readonly weight?: number | undefined;
 }
 
 /** Converts a visit to the options of a script. */
 export function visitOptions(node: RedisNode, visit: Visit): readonly string[] {
-  const { lines, waiter, slackMs, action, heldMs } = visit;
+  const { lines, waiter, slackMs, action, heldMs, weight = 1 } = visit;
   const options = ["lines", String(lines.length)];
   if (waiter) options.push("waiter", waiter);
   if (visit.isReader) options.push("role", "reader");
@@ -32,6 +34,7 @@ export function visitOptions(node: RedisNode, visit: Visit): readonly string[] {
   if (visit.wakesUp) options.push("wake", lineChannel(node, lines[0] as string));
   if (action) options.push("action", action);
   if (heldMs) options.push("held", String(Math.ceil(heldMs)));
+  if (action && weight > 1) options.push("weight", String(weight));
   return options;
 }
 

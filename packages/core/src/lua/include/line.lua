@@ -4,6 +4,7 @@
 -- Scripts call the three functions at the end of this file. Begin with `acquireInLine`. visit.lua lists the options.
 
 --- @include visit
+--- @include weights
 
 -- == Times ============================================================================================================
 
@@ -21,6 +22,10 @@ local FREE_MS = 200
 
 -- How many waiters a node stores, as each visit reads them all. Later ones keep their tickets and get in later.
 local MOST_WAITERS = 128
+
+-- Versions without weights leave one permit for each entry. So a heavy waiter at the front is stored once for each of
+-- its permits, up to this many times. Those versions then have room for as many other waiters.
+local MOST_COPIES = 64
 
 -- Until a line knows its pace, its first waiter pauses at least this long, or twice as long if it is alone. Each
 -- further one pauses a quarter more. Too low a guess costs a few visits, and too high a one leaves the lock idle.
@@ -103,18 +108,24 @@ end
 -- Reads the other waiters into `line.entries`, without those that are overdue, and finds the caller's place:
 --
 --   waitersAhead      how many stand before it. A caller without a ticket is behind all
---   holdsAhead        how many holds it has to wait for. Readers next to each other share one
+--   holdsAhead        how many holds it has to wait for. Readers next to each other share one, and a heavy waiter has
+--                     one for each permit
 --   lastDeadline      by when all that stand before it have to come
 --   hasWriterBehind   whether a writer stands behind it
 local function readEntries(line)
   local stored, now, ownName, ownRole = line.stored, line.now, line.ownName, line.ownRole
   local entries, waitersAhead, holdsAhead, lastDeadline = {}, 0, 0, now
-  local previousRole
+  local previousRole, previousName
   for at = HEADER_WIDTH + 1, #stored - ENTRY_WIDTH + 1, ENTRY_WIDTH do
     local entry = stored:sub(at, at + ENTRY_WIDTH - 1)
     local deadline, name, role = readNumber(entry, DEADLINE_AT), entry:sub(NAME_AT), entry:sub(ROLE_AT)
+    -- The tasks of a process may share a ticket. They have one entry then, whatever their weights are.
+    local weight = role == WRITER and 1 or readWeight(role)
+    if weight > 1 then name, role = name:sub(1, -2) .. WRITER, WRITER end
+    local isCopy = weight > 1 and name == previousName
+    previousName = name
     -- Only a damaged entry outlasts its line.
-    if name ~= ownName and deadline > now and deadline < now + LINE_TTL_MS then
+    if name ~= ownName and not isCopy and deadline > now and deadline < now + LINE_TTL_MS then
       entries[#entries + 1] = entry
       if ownName and name > ownName then
         if role == WRITER then line.hasWriterBehind = true end
@@ -122,7 +133,7 @@ local function readEntries(line)
         waitersAhead = #entries
         lastDeadline = math.max(lastDeadline, deadline)
         local sharesHold = role ~= WRITER and (ownRole == READER or previousRole == READER)
-        if not sharesHold then holdsAhead = holdsAhead + 1 end
+        if not sharesHold then holdsAhead = holdsAhead + weight end
         previousRole = role
       end
     end
@@ -149,6 +160,7 @@ local function readLine(visit)
     pace = math.min(readNumber(stored, PACE_AT), SLOWEST_PACE_MS),
     isPaceGuessed = stored:sub(PACE_AT, PACE_AT) == GUESS_SIGN,
     ownRole = ownRole,
+    ownWeight = visit.weight,
     -- Nil if the caller has no ticket.
     ownName = visit.waiter and visit.waiter .. ownRole,
   }
@@ -160,6 +172,8 @@ end
 -- so the write may fail: then it returns the error.
 local function writeLine(line)
   local entries = table.concat(line.entries, '', 1, math.min(#line.entries, MOST_WAITERS))
+  local first = line.entries[1]
+  if first then entries = first:rep(math.min(readWeight(first), MOST_COPIES) - 1) .. entries end
   local isRenewed = line.ownName and line.stored ~= ''
   if not isRenewed and entries == line.stored:sub(HEADER_WIDTH + 1) then return nil end
 
@@ -209,13 +223,15 @@ end
 -- lone waiter does so sooner. If no holder is in the way, the caller comes when those before it are overdue.
 local function planNextVisit(line, isFree)
   local pace, heldMs, isAlone = line.pace, line.now - line.moved, #line.entries == 0
+  -- A heavy waiter needs as many holds to end as it needs permits.
+  local ownPace = pace * line.ownWeight
   local firstWaiterMs
   if pace == 0 then
     firstWaiterMs = math.max(FIRST_VISIT_MS, heldMs) * (isAlone and 2 or 1)
   elseif isAlone then
-    firstWaiterMs = math.max(2 * pace / VISITS_PER_HOLD, heldMs - 1.5 * pace)
+    firstWaiterMs = math.max(2 * ownPace / VISITS_PER_HOLD, heldMs - 1.5 * ownPace)
   else
-    firstWaiterMs = math.max(pace, heldMs) / VISITS_PER_HOLD
+    firstWaiterMs = math.max(ownPace, heldMs) / VISITS_PER_HOLD
   end
   local perHoldMs = pace > 0 and EARLY * pace or FIRST_VISIT_MS / 4
   local delayMs = math.min(firstWaiterMs + line.holdsAhead * perHoldMs, LONGEST_VISIT_MS)
@@ -229,7 +245,9 @@ end
 local function standInLine(line, delayMs, slackMs)
   if not line.ownName then return end
   local deadline = line.now + delayMs + slackMs
-  table.insert(line.entries, line.waitersAhead + 1, formatEntry(deadline, NOT_CALLED, line.ownName))
+  local name = line.ownName
+  if line.ownWeight > 1 then name = name:sub(1, -2) .. formatWeight(line.ownWeight) end
+  table.insert(line.entries, line.waitersAhead + 1, formatEntry(deadline, NOT_CALLED, name))
   line.lastTicket = math.max(line.lastTicket, readNumber(line.ownName, TICKET_IN_NAME_AT))
 end
 
@@ -242,10 +260,12 @@ local function countBeforeOwnProcess(line)
   return line.waitersAhead
 end
 
--- Tells the first waiter that the lock is free, and if that is a reader also the readers next to it. Looks at the first
--- `count` entries only. With `skipsCalled` it goes on to the first waiter that has not been called yet, so that each
--- release of a permit calls another one. Deadlines stay, because a waiter that polls hears no call.
-local function callNext(line, channel, count, skipsCalled)
+-- Tells the first waiter that the lock is free, and if that is a reader also the readers next to it. Several free
+-- `permits` call as many waiters as they are enough for. Looks at the first `count` entries only. With `skipsCalled` it
+-- goes on to the waiters that have not been called yet, so that each release of a permit calls another one. Deadlines
+-- stay, because a waiter that polls hears no call.
+local function callNext(line, channel, count, skipsCalled, permits)
+  local permitsLeft = permits or 1
   for at = 1, count do
     local entry = line.entries[at]
     local wasCalled = entry:sub(STATE_AT, STATE_AT) == CALLED
@@ -254,7 +274,8 @@ local function callNext(line, channel, count, skipsCalled)
       if channel then redis.pcall('PUBLISH', channel .. ':' .. readProcessId(entry), '') end
     end
     local sharesWithNext = isReader(entry) and isReader(line.entries[at + 1])
-    if not sharesWithNext and not (wasCalled and skipsCalled) then return end
+    if not sharesWithNext and not (wasCalled and skipsCalled) then permitsLeft = permitsLeft - readWeight(entry) end
+    if permitsLeft <= 0 then return end
   end
 end
 
@@ -263,15 +284,17 @@ end
 -- A process asks for the lock, for the first time or as a waiter that comes back. Returns the reply, which begins with
 -- the status of the line if it is a refusal.
 --
--- `acquire(holdsAhead, hasWriterBehind)` sets the keys, unless they are taken or have to be left to those ahead. It
--- returns the reply, and the number of the key that is taken. `permits` is 1 unless the lock is a semaphore.
+-- `acquire(holdsAhead, hasWriterBehind, firstAhead)` sets the keys, unless they are taken or have to be left to those
+-- ahead. It returns the reply, the number of the key that is taken, and how many permits a heavy caller has left free.
+-- `permits` is 1 unless the lock is a semaphore.
 local function acquireInLine(visit, acquire, permits)
   -- 1. Drop the waiters that are overdue, and find the caller's place.
   local line = readLine(visit)
   if not line then return (acquire(0)) end
 
   -- 2. Take the lock if it is free and nobody is ahead. A table is an error.
-  local reply, taken = acquire(line.holdsAhead, line.hasWriterBehind)
+  local firstAhead = line.waitersAhead > 0 and line.entries[1]
+  local reply, taken, sparePermits = acquire(line.holdsAhead, line.hasWriterBehind, firstAhead)
   if type(reply) == 'table' then return reply end
   local isLeftToOthers = reply == 0
   local isGranted = not taken and not isLeftToOthers
@@ -284,8 +307,9 @@ local function acquireInLine(visit, acquire, permits)
     if isGranted then line.moved = line.now end
   end
 
-  -- 4. A winner leaves the line.
+  -- 4. A winner leaves the line. Releases may have called only a heavy one, so that passes on what it does not need.
   if isGranted then
+    if sparePermits then callNext(line, visit.channel, #line.entries, true, sparePermits) end
     writeLine(line)
     return reply
   end
@@ -325,7 +349,7 @@ local function releaseInLine(visit, reply, isFreed)
       table.insert(line.entries, 1, formatEntry(line.now + FREE_MS, CALLED, nobody))
     elseif isFreed or (wasFirst and heldNothing) then
       -- The first waiter may give up just after it was called, so it calls the next one.
-      callNext(line, visit.channel, #line.entries, isFreed)
+      callNext(line, visit.channel, #line.entries, isFreed, line.ownWeight)
     end
   end
   writeLine(line)

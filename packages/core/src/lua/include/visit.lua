@@ -6,6 +6,7 @@
 --   lines    the number of lines in KEYS. A call for several resources has one for each, until it has chosen one
 --   waiter   the caller's ticket and process ID, once it has a ticket
 --   role     `reader` if the caller shares the lock with other readers
+--   weight   how many permits of a semaphore the caller needs or has held, unless that is 1
 --   slack    by how many ms a waiter may be late for its next visit
 --   wake     what the channels of the waiters begin with. Without it, no message is published
 --   action   for a release: `undo`, `leave` or `keepFree` (see `releaseInLine` in line.lua)
@@ -32,6 +33,7 @@ local function readVisit(lineKeys, options)
     stored = longest,
     waiter = options.waiter,
     isReader = options.role == 'reader',
+    weight = tonumber(options.weight or 1),
     slackMs = tonumber(options.slack or 0),
     channel = options.wake,
     action = options.action,

@@ -1,7 +1,7 @@
--- Releases our permit, whichever it is, and tells the processes that wait.
+-- Releases our permits, whichever they are, and tells the processes that wait.
 --
 -- KEYS:  the permits that we have asked for. Then the line, if there is one.
--- ARGV:  the value, and for how many ms the key stays, or 0 to delete it. Options: `publish`, the line.
+-- ARGV:  the value, and for how many ms the keys stay, or 0 to delete them. Options: `publish`, the line.
 -- Reply: 1 if a permit was ours, otherwise 0.
 --- @include arguments
 --- @include release-keys

@@ -80,9 +80,9 @@ export const WAITING: readonly Mutation[] = [
     // The tasks of a process get their turns in the order in which they came.
     name: "first in, first out",
     violates: ["queue"],
-    where: "LocalQueue.enter",
-    anchor: "$queue.$waiting.add($entry);",
-    replacement: "$queue.$waiting = new Set([$entry, ...$queue.$waiting]);",
+    where: "ResourceQueue.addWaiting",
+    anchor: "this.waiting.add($entry);",
+    replacement: "this.waiting = new Set([$entry, ...this.waiting]);",
   },
   {
     // Keys are not reused if they live for longer than the next lease's TTL.
