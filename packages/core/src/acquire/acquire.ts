@@ -5,7 +5,7 @@ import { attempt } from "./attempt.ts";
 import type { Call } from "./call.ts";
 import type { Engine } from "./engine.ts";
 import { describeRefusal } from "./refusal.ts";
-import { startCall } from "./start-call.ts";
+import { replaceWaiter, startCall } from "./start-call.ts";
 import type { LookupPolicy, WaitPolicy } from "./wait-policy.ts";
 
 /**
@@ -30,9 +30,15 @@ export async function acquire(
   settings: Settings,
   policy: Partial<LookupPolicy> = {},
 ): Promise<LeaseState | undefined> {
-  const waiter = startCall(engine, primitive, settings, policy);
+  let waiter = startCall(engine, primitive, settings, policy);
   const { call } = waiter;
   const { turn, wait } = call;
+  if (policy.limit) {
+    policy.limit.add(turn);
+    turn.onMove = () => {
+      waiter = replaceWaiter(waiter);
+    };
+  }
   try {
     wait.throwIfStopped();
     turn.request();
@@ -48,19 +54,26 @@ export async function acquire(
         const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs);
         return reportLease(call, lease, waiter.failedAttempts);
       }
-      const attempting = attempt(call, waiter);
+      // The limit may change during the attempt, and with it the waiter.
+      const sender = waiter;
+      const attempting = attempt(call, sender);
       turn.watchAttempt?.(attempting);
       const result = await attempting;
       if (result instanceof LeaseState) return reportLease(call, result, waiter.failedAttempts + 1);
+      if (result === "crowded out") {
+        turn.stepBack();
+        continue;
+      }
       // Throws when the call is over.
-      const needsPause = waiter.noteFailure(result);
-      if (needsPause) await waiter.pause(result);
+      const needsPause = sender.noteFailure(result);
+      if (needsPause && sender === waiter) await waiter.pause(result);
     }
   } catch (error) {
     turn.giveUp();
     reportRefusal(call, error);
     throw error;
   } finally {
+    turn.onMove = undefined;
     waiter.end();
     wait.end();
   }

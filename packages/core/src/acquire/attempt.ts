@@ -27,12 +27,15 @@ export interface AttemptPlan {
   wrapUndo(): WrapCall | undefined;
 }
 
+/** A call is crowded out if the nodes have granted its permits, but its own limit has no room for them. */
+export type AttemptResult = LeaseState | FailedAttempt | "crowded out";
+
 /**
  * Attempts once to get the lock: the five steps of the algorithm in the Redis documentation ("Distributed Locks with
  * Redis").
  */
-export async function attempt(call: Call, plan: AttemptPlan): Promise<LeaseState | FailedAttempt> {
-  const { engine, settings, wait } = call;
+export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptResult> {
+  const { engine, settings, policy, turn, wait } = call;
   const { nodeGroup, nodeList } = engine;
   const { owner, ttlMs, driftFactor, clock } = settings;
   const refusesMismatch = settings.onNodeListMismatch === "refuse";
@@ -67,9 +70,13 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<LeaseState
     const now = readClocks(clock);
     const leftMs = remainingMs(deadline, now);
     if (verdict === "won" && leftMs > 0) {
+      if (policy.limit?.admits(turn) === false) {
+        claim.release({ isUndo: true, publishes: settings.wakeUp });
+        return "crowded out";
+      }
       claim.hold();
       const lock = shortLived({ token, owner, claim, deadline, heldSince: start });
-      return new LeaseState(engine, call.turn, lock, leftMs);
+      return new LeaseState(engine, turn, lock, leftMs);
     }
 
     // 5. Undo the attempt on all nodes that may have granted it.

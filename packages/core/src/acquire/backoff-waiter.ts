@@ -7,7 +7,7 @@ export class BackoffWaiter extends Waiter {
   readonly #timer = new RetryTimer(this.call);
 
   override end(): void {
-    this.#timer.listen([]);
+    this.#timer.stop();
     super.end();
   }
 

@@ -9,21 +9,23 @@ import type { LookupPolicy } from "./wait-policy.ts";
 export class Call {
   readonly engine: Engine;
   readonly turn: Turn;
-  /** The lock that the caller has asked for. */
-  readonly primitive: Primitive;
   readonly settings: Settings;
   readonly policy: Partial<LookupPolicy>;
   /** The time that the call has left, and whether it was aborted. */
   readonly wait: CancellableWait;
 
   constructor(engine: Engine, turn: Turn, policy: Partial<LookupPolicy>, waitMs: number) {
-    const { primitive, settings } = turn;
+    const { settings } = turn;
     this.engine = engine;
     this.turn = turn;
-    this.primitive = primitive;
     this.settings = settings;
     this.policy = policy;
     const { nodeGroup, activeWaits } = engine;
     this.wait = new CancellableWait(nodeGroup.clock, waitMs, settings.signal, activeWaits);
+  }
+
+  /** The lock that the caller has asked for. */
+  get primitive(): Primitive {
+    return this.turn.primitive;
   }
 }

@@ -47,7 +47,7 @@ export class LineWaiter extends Waiter {
   }
 
   override end(): void {
-    this.#timer.listen([]);
+    this.#timer.stop();
     super.end();
   }
 

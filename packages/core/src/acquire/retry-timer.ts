@@ -66,6 +66,12 @@ export class RetryTimer {
     this.#channels = channels;
   }
 
+  /** Stops listening, and ends the sleep. */
+  stop(): void {
+    this.listen(NO_CHANNELS);
+    this.#onMessage();
+  }
+
   /** The delay that the line asks for, or else a backoff. It is shorter if the lock will be free sooner. */
   chooseDelayMs(failure: FailedAttempt, { visitMs, hasTicket }: LineAdvice = NO_LINE): number {
     const { settings, policy } = this.#call;

@@ -3,6 +3,8 @@ import type { ReleaseOutcome } from "../base/events.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { checkOption, type Rule } from "../base/validate.ts";
 import { createPermit, permitResource } from "../primitives/permit/permit.ts";
+import { getWeight } from "../quorum/primitive.ts";
+import { Limit } from "../waiting/limit.ts";
 import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import { type LockDefaults, type LockKind, NamedLock } from "./named-lock.ts";
@@ -12,6 +14,12 @@ const PERMITS: Rule = [
   "number",
   "an integer from 1 to 1,000",
   (permits: number) => Number.isInteger(permits) && permits >= 1 && permits <= 1_000,
+];
+
+const CHANGED_PERMITS: Rule = [
+  "number",
+  "an integer from 0 to 1,000",
+  (permits: number) => Number.isInteger(permits) && permits >= 0 && permits <= 1_000,
 ];
 
 /** The option that only the calls of a semaphore have. */
@@ -27,7 +35,7 @@ export interface PermitOptions {
 
 /** What is known about the permits of a semaphore. */
 export interface SemaphoreInspection {
-  /** How many permits a majority of the nodes reports as free. */
+  /** How many permits a majority of the nodes reports as free. Those that are held above the limit count against it. */
   readonly free: number;
   /** How many processes wait for a permit, up to 128. */
   readonly waiters: number;
@@ -56,9 +64,10 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
   Fencing,
   PermitOptions
 > {
-  /** How many holders there can be. */
+  /** How many permits there are. `setPermits` changes it. */
   readonly permits: number;
   readonly #redlock: Redlock<Fencing>;
+  readonly #limit: Limit;
 
   /**
    * @param name - The same for all clients. `redlock.acquire(name)` is another lock.
@@ -66,10 +75,14 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
    * @throws TypeError or RangeError for a wrong name or number.
    */
   constructor(redlock: Redlock<Fencing>, name: string, permits: number, defaults?: LockDefaults) {
+    const limit = new Limit(permits);
     const withWeight =
       (weight: number): LockKind =>
       (engine, settings, policy) =>
-        acquire(engine, createPermit(name, permits, settings, weight), settings, policy);
+        acquire(engine, createPermit(name, limit.permits, settings, weight), settings, {
+          ...policy,
+          limit,
+        });
     super(redlock, name, withWeight(1), defaults, (given: UsingOptions & PermitOptions) => {
       if (!Object.hasOwn(given, "weight")) return undefined;
       const { weight = 1, ...options } = given;
@@ -79,6 +92,24 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
     checkOption("permits", permits, PERMITS);
     this.permits = permits;
     this.#redlock = redlock;
+    this.#limit = limit;
+  }
+
+  /**
+   * Changes the limit of this object, also for its calls that wait. Holders keep their permits, and nobody joins them
+   * while they fill the new limit. A call that needs more permits than that waits for a larger one.
+   *
+   * Other processes and objects keep their own limits. While these differ, the largest one bounds the holders.
+   *
+   * @param permits - 0 to 1,000. With 0, nobody is admitted.
+   * @throws TypeError or RangeError for a wrong number.
+   */
+  setPermits(permits: number): void {
+    checkOption("permits", permits, CHANGED_PERMITS);
+    (this as { permits: number }).permits = permits;
+    this.#limit.change(permits, ({ primitive, settings }) =>
+      createPermit(this.name, permits, settings, getWeight(primitive)),
+    );
   }
 
   /** Asks every node who holds the permits, and for how long. Changes nothing, and does not reject if nodes fail. */
@@ -91,8 +122,9 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
       ),
     );
     const { waiters } = permits[0] as Inspection;
+    const taken = permits.filter(({ verdict }) => verdict !== "free").length;
     return {
-      free: permits.filter(({ verdict }) => verdict === "free").length,
+      free: Math.max(0, this.permits - taken),
       waiters,
       permits: permits.map((permit) => ({ ...permit, waiters })),
     };
@@ -114,6 +146,8 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
   }
 
   #resources(): readonly string[] {
-    return Array.from({ length: this.permits }, (_, permit) => permitResource(this.name, permit));
+    return Array.from({ length: this.#limit.largest }, (_, permit) =>
+      permitResource(this.name, permit),
+    );
   }
 }

@@ -1,5 +1,5 @@
+import type { AttemptResult } from "../acquire/attempt.ts";
 import type { Engine } from "../acquire/engine.ts";
-import type { FailedAttempt } from "../acquire/failed-attempt.ts";
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
 import { LeaseState } from "../lease/lease-state.ts";
@@ -10,8 +10,8 @@ import type { EndedLease } from "../waiting/streak.ts";
 import { Turn } from "../waiting/turn.ts";
 import type { Patience } from "./patience.ts";
 
-const isAnswered = (result: LeaseState | FailedAttempt): boolean =>
-  result instanceof LeaseState || result.isAnswered;
+const isAnswered = (result: AttemptResult): boolean =>
+  result instanceof LeaseState || result === "crowded out" || result.isAnswered;
 
 /**
  * The turn of a call of `once`. The calls behind it want its result more than the lock, so it leaves the order of the
@@ -30,7 +30,7 @@ export class LookupTurn extends Turn {
     return this.#hasLeftQueue || super.tryBegin(wait);
   }
 
-  override watchAttempt(attempt: Promise<LeaseState | FailedAttempt>): void {
+  override watchAttempt(attempt: Promise<AttemptResult>): void {
     this.#patience.watch(attempt, this.settings, () => this.#leaveQueue(), isAnswered);
   }
 

@@ -131,7 +131,38 @@ export class LocalQueue {
     if (successor?.onTurn) this.#wake(successor, succession);
     this.#activate(entry, []);
     this.#unblock(entry);
-    for (const name of queues) if (this.#queues.get(name)?.isEmpty) this.#queues.delete(name);
+    for (const name of queues) this.#deleteIfEmpty(name);
+    entry.onLeave?.();
+  }
+
+  /**
+   * Moves a call or a holder to the queue of another primitive. A competitor stays one if there is room for it. Returns
+   * the function that admits calls to both queues: call it when all have moved.
+   */
+  move(entry: QueueEntry, primitive: Primitive): () => void {
+    const { lease, activeIn, isWaiting } = entry;
+    const before = entry.primitive.queues;
+    for (const name of before) this.#queues.get(name)?.deleteWaiting(entry);
+    for (const name of activeIn) this.#queue(name, entry).deactivate(entry);
+    entry.primitive = primitive;
+    entry.activeIn = [];
+    entry.arrival = entry.createRefusal = undefined;
+
+    if (isWaiting) this.enter(entry);
+    if (lease || (activeIn.length > 0 && !this.#findPredecessor(entry)))
+      this.#activate(entry, primitive.queues);
+    if (lease) for (const name of primitive.queues) this.#queue(name, entry).noteHolder(entry);
+    return () => {
+      for (const name of [...before, ...primitive.queues]) {
+        this.#admit(name);
+        this.#deleteIfEmpty(name);
+      }
+    };
+  }
+
+  /** Lets a competitor wait for its turn again. */
+  stepBack(entry: QueueEntry): void {
+    this.#activate(entry, []);
   }
 
   /** Puts the call that has come last to the queue of `entry` before all others that wait there. */
@@ -172,6 +203,13 @@ export class LocalQueue {
     return holder ?? this.#queues.get(queues[0] as string)?.findHeavyBefore(entry);
   }
 
+  /** Whether the holders in this process leave room for a call. */
+  fitsBesideHolders({ isTooHeavy, primitive }: QueueEntry): boolean {
+    const isHeld = (name: string): boolean =>
+      !!this.#queues.get(name)?.isHeld(getWeight(primitive));
+    return !isTooHeavy && !primitive.queues.some(isHeld);
+  }
+
   /** A holder in this process, if the holders leave no room for this weight in one of these queues. */
   findHolder(names: readonly string[], weight = 1): QueueEntry | undefined {
     for (const name of names) {
@@ -203,8 +241,8 @@ export class LocalQueue {
     leaving?: QueueEntry,
   ): QueueEntry | undefined {
     const { queues, hasSeveralHolders } = entry.primitive;
-    if (entry.activeIn === queues) return undefined;
     if (entry.isTooHeavy) return entry;
+    if (entry.activeIn === queues) return undefined;
     const weight = getWeight(entry.primitive);
     for (const name of queues) {
       const queue = this.#queue(name, entry);
@@ -283,6 +321,10 @@ export class LocalQueue {
     entry.succession = succession;
     this.#activate(entry, entry.primitive.queues);
     onTurn?.();
+  }
+
+  #deleteIfEmpty(name: string): void {
+    if (this.#queues.get(name)?.isEmpty) this.#queues.delete(name);
   }
 
   /** The queue with this name. It is created for `entry` if there is none. */

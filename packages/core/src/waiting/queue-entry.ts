@@ -15,11 +15,13 @@ export type CreateRefusal = (resources: readonly string[]) => RedlockError;
 
 /** What the local queue knows of a call that waits for a lock, competes with other processes for it, or holds it. */
 export class QueueEntry {
-  readonly primitive: Primitive;
   readonly settings: Settings;
+  /** Called when it leaves the queue for good. */
+  onLeave: (() => void) | undefined;
 
   /* Only the queue writes the following fields. */
 
+  primitive: Primitive;
   /** Later calls have larger numbers. Undefined unless it has entered the queue, and not left it yet. */
   number: number | undefined;
   /** The queues in which it competes or holds. */
@@ -42,6 +44,11 @@ export class QueueEntry {
     this.settings = settings;
   }
 
+  /** Whether it has entered the queue, and has no lease yet. */
+  get isWaiting(): boolean {
+    return this.number !== undefined && this.lease === undefined;
+  }
+
   /** Whether it would not fit even if nobody held the resource. It has no place among the waiting calls. */
   get isTooHeavy(): boolean {
     return getWeight(this.primitive) > this.primitive.capacity;
@@ -59,11 +66,9 @@ export class QueueEntry {
 
   /** The error of this call after it has waited for another one in vain: who has the lock, as far as this process knows. */
   createLocalRefusal(predecessor: QueueEntry): RedlockError {
-    const { resources, capacity } = this.primitive;
-    if (this.isTooHeavy) {
-      const state = `limited to ${capacity} permits, and the call needs ${getWeight(this.primitive)}: raise the limit or lower the weight`;
-      return new ResourceHeldError(resources, [], { state });
-    }
+    const { resources } = this.primitive;
+    if (this.isTooHeavy)
+      return new ResourceHeldError(resources, [], { state: describeLimit(this.primitive) });
     // A holder in this process knows best, and then this call's own last attempt.
     const prefersOwnAttempt = !predecessor.lease && this.createRefusal !== undefined;
     const { lease, createRefusal } = prefersOwnAttempt ? this : predecessor;
@@ -82,4 +87,10 @@ export class QueueEntry {
       isLocal,
     });
   }
+}
+
+function describeLimit({ capacity, weight }: Primitive): string {
+  const limit = `limited to ${capacity} ${capacity === 1 ? "permit" : "permits"}`;
+  if (capacity === 0) return `${limit}: it admits nobody until setPermits raises the limit`;
+  return `${limit}, and the call needs ${weight}: raise the limit or lower the weight`;
 }

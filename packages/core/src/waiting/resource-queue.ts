@@ -86,9 +86,10 @@ export class ResourceQueue {
    * about to get it, because more attempts would only split the vote. Nor does it take the room of a heavy call.
    */
   isWorthAsking(entry: QueueEntry): boolean {
-    if (entry.isTooHeavy || this.findHeavyBefore(entry)) return false;
+    const weight = getWeight(entry.primitive);
+    if (this.isHeld(weight) || this.findHeavyBefore(entry)) return false;
     const isAnyRefused = this.active.some(({ lease, createRefusal }) => !lease && createRefusal);
-    return this.hasRoom(getWeight(entry.primitive)) || isAnyRefused;
+    return this.hasRoom(weight) || isAnyRefused;
   }
 
   /** The call for which others wait while the queue is full: the last competitor, or else the last holder. */

@@ -37,8 +37,9 @@ export interface TurnHost {
  * begins, competes with other processes, holds the lock, and then lets the next task go on.
  */
 export class Turn {
-  readonly primitive: Primitive;
   readonly settings: Settings;
+  /** Called when the call has moved to another primitive. */
+  onMove: (() => void) | undefined;
   protected readonly queue: LocalQueue;
   protected readonly entry: QueueEntry;
   readonly #nodeGroup: NodeGroup;
@@ -49,12 +50,20 @@ export class Turn {
   #shared: SharedAttempts | undefined;
 
   constructor(host: TurnHost, primitive: Primitive, settings: Settings, place?: Place) {
-    this.primitive = primitive;
     this.settings = settings;
     this.queue = host.queue;
     this.entry = new QueueEntry(primitive, settings);
     this.#nodeGroup = host.nodeGroup;
     this.#place = place;
+  }
+
+  get primitive(): Primitive {
+    return this.entry.primitive;
+  }
+
+  /** Whether the holders in this process leave room for the call. */
+  get fitsBesideHolders(): boolean {
+    return this.queue.fitsBesideHolders(this.entry);
   }
 
   get hasLease(): boolean {
@@ -69,8 +78,32 @@ export class Turn {
   /** Joins the local queue. */
   request(): void {
     this.queue.enter(this.entry);
-    const record = this.queue.getAttemptRecord(this.entry);
-    this.#shared = record && new SharedAttempts(record, this.#nodeGroup.clock);
+    this.#shareAttempts();
+  }
+
+  /** Calls `listener` when the call has given up, or its lease has ended. */
+  onEnd(listener: () => void): void {
+    this.entry.onLeave = listener;
+  }
+
+  /** Goes on in the queue of another primitive. Returns the function that admits calls: see `LocalQueue.move`. */
+  move(primitive: Primitive): () => void {
+    this.#detach();
+    const admit = this.queue.move(this.entry, primitive);
+    if (this.entry.isWaiting) this.#shareAttempts();
+    this.onMove?.();
+    return admit;
+  }
+
+  /** Replaces the place in the line on the nodes. */
+  takePlace(place: Place | undefined): void {
+    this.#place = place;
+  }
+
+  /** Lets a call wait for its turn again that may not keep what it has won. */
+  stepBack(): void {
+    this.#shared?.end();
+    this.queue.stepBack(this.entry);
   }
 
   /** Begins the turn, unless another call of this process comes first. Returns whether the call may attempt. */
@@ -167,10 +200,7 @@ export class Turn {
 
   /** Ends the turn of a call that has got no lease. */
   giveUp(): void {
-    // The previous task may have left its keys to this call just when the caller stopped waiting.
-    const succession = this.queue.takeSuccession(this.entry);
-    if (succession?.reusesKeys) succession.lock.claim.release({ publishes: this.settings.wakeUp });
-    this.#shared?.end();
+    this.#detach();
     this.queue.leave(this.entry);
   }
 
@@ -230,6 +260,18 @@ export class Turn {
     return round;
   }
 
+  #shareAttempts(): void {
+    const record = this.queue.getAttemptRecord(this.entry);
+    this.#shared = record && new SharedAttempts(record, this.#nodeGroup.clock);
+  }
+
+  /** Ends what ties the call to the others in its queue. The previous task may just have left it its keys. */
+  #detach(): void {
+    const succession = this.queue.takeSuccession(this.entry);
+    if (succession?.reusesKeys) succession.lock.claim.release({ publishes: this.settings.wakeUp });
+    this.#shared?.end();
+  }
+
   /** Lets the call attempt, unless another one comes first. Returns that one. */
   #begin(isLast: boolean): QueueEntry | undefined {
     const predecessor = this.queue.begin(this.entry, isLast);
@@ -263,12 +305,11 @@ export class Turn {
 
 /** The turn of `tryAcquire`. It does not wait in the local queue, and only looks whether this process is in the way. */
 export class ImmediateTurn extends Turn {
-  override request(): void {
-    const obstacle = this.queue.findObstacle(this.entry);
-    if (obstacle) throw this.entry.createLocalRefusal(obstacle);
-  }
+  override request(): void {}
 
   override tryBegin(): boolean {
+    const obstacle = this.queue.findObstacle(this.entry);
+    if (obstacle) throw this.entry.createLocalRefusal(obstacle);
     return true;
   }
 }

@@ -14,6 +14,9 @@ const permitBase = (name: string): string => (/^[^{]*\{[^}]+\}/.test(name) ? nam
 export const permitResource = (name: string, permit: number): string =>
   `${permitBase(name)}#${permit}`;
 
+const readPermit = (resource: string): number =>
+  Number(resource.slice(resource.lastIndexOf("#") + 1));
+
 /** A semaphore, as one call sees it. */
 interface Permits {
   readonly resources: readonly string[];
@@ -51,7 +54,9 @@ function anyOf(permits: Permits, order: readonly number[], isRetry = false): Pri
     weight,
     hasSeveralHolders: capacity > 1,
     sharesAttempts: true,
-    mayFollow: (held) => held.resources.length === weight,
+    // The limit may have fallen since the holder got its permits.
+    mayFollow: ({ resources: held }) =>
+      held.length === weight && held.every((resource) => readPermit(resource) < capacity),
     label: weight > 1 ? "a weight above 1" : undefined,
     key: first.key,
     channels: [base],
