@@ -1,11 +1,11 @@
-import {
-  isRedlockError,
-  type Lease,
-  type NamedLock,
-  ReadWriteLock,
-  Semaphore,
-} from "@redlatch/core";
+import { isRedlockError, ReadWriteLock, Semaphore } from "@redlatch/core";
 import { selectInvariants } from "./checks/select-invariants.ts";
+import {
+  type SharedLock,
+  useReadWriteLock,
+  useSemaphore,
+  useWeightedSemaphore,
+} from "./clients/shared-locks.ts";
 import type { SimulatedClient } from "./clients/simulated-client.ts";
 import { drawPlan, type FaultWeights, GUARDED_WEIGHTS, planEndMs } from "./faults/draw-plan.ts";
 import type { Fault } from "./faults/fault.ts";
@@ -18,6 +18,8 @@ import { SharingTracker } from "./tracking/sharing-tracker.ts";
 export interface SharedLockSimulationOptions {
   /** An integer that decides the course of events. */
   readonly seed: number;
+  /** With `weights`, the calls of a semaphore have weights, and its limit changes. @defaultValue drawn from the seed */
+  readonly kind?: "semaphore" | "weights" | "read-write lock" | undefined;
   /** The number of clients. @defaultValue 4 */
   readonly clients?: number | undefined;
   /** The classes to simulate, from one build. @defaultValue those of `@redlatch/core` */
@@ -44,7 +46,16 @@ const WEIGHTS: FaultWeights = {
 };
 
 /** The invariants of shared locks. The other checks only apply to locks with one holder. */
-const INVARIANTS = ["exclusion", "backing", "vacancy", "progress", "keys", "error"];
+const INVARIANTS = [
+  "exclusion",
+  "backing",
+  "weight",
+  "limit",
+  "vacancy",
+  "progress",
+  "keys",
+  "error",
+];
 
 const TTL_MS = 500;
 const NODE_TIMEOUT_MS = 50;
@@ -52,18 +63,8 @@ const NODE_TIMEOUT_MS = 50;
 const ENTRY_MS = 5_000;
 const RETRY_DELAY_MS = 25;
 
-/** What a reader takes of a lock: so little that any number of readers fits. */
-const READER_PART = 1e-6;
-
-/** A lock of one kind, as the clients use it. */
-interface SharedLock {
-  /** One of the ways to acquire it, and what its lease takes of the lock. */
-  choose(chance: Chance): { readonly lock: NamedLock; readonly part: number };
-  /** The keys that a majority of the nodes has to keep for a lease. */
-  keysOf(lease: Lease): readonly string[];
-  /** Whether nobody holds it, as far as the nodes know. */
-  isFree(): Promise<boolean>;
-}
+/** The tasks of a client with weights. They pass keys on to each other. */
+const WEIGHTED_TASKS = 2;
 
 /**
  * Simulates a semaphore or a read-write lock, as `simulate` does with locks. Checks in true time that there are never
@@ -78,19 +79,30 @@ export async function simulateSharedLocks(
   const { seed, clients = 4 } = options;
   const chance = new Chance(seed, "shared locks");
   const nodes = Number(chance.weighted({ 3: 4, 5: 4, 1: 1, 2: 1, 4: 1 }));
-  const permits = chance.odds(0.5) ? chance.whole(1, 4) : 0;
+  const drawnKind = chance.weighted({ semaphore: 2, weights: 1, "read-write lock": 2 });
+  const { kind = drawnKind } = options;
+  const permits = kind === "weights" ? chance.whole(3, 12) : chance.whole(1, 4);
   // With the restart guard nodes may also lose data.
   const restartGuard = chance.odds(0.2) ? { maxTtlMs: TTL_MS } : undefined;
   const frame = { nodes, clients, ttlMs: TTL_MS, horizonMs: TTL_MS * 5 };
   const faults = options.faults ?? planFor(chance, frame, restartGuard !== undefined);
   const damagedMs = planEndMs(faults.filter(({ kind }) => kind === "damage-lines"));
-  const fromMs = Math.max(planEndMs(faults) + TTL_MS * 3, damagedMs && damagedMs + ENTRY_MS);
+  const faultsEndMs = planEndMs(faults);
+  const fromMs = Math.max(faultsEndMs + TTL_MS * 3, damagedMs && damagedMs + ENTRY_MS);
   const endMs = fromMs + TTL_MS * 3;
   const tracker = new SharingTracker({
-    room: permits > 0 ? 1 / permits : 1,
+    room: kind === "semaphore" ? 1 / permits : 1,
     mostMs: TTL_MS * 0.9,
     fromMs,
   });
+  const useLock = (client: SimulatedClient): SharedLock => {
+    if (kind === "read-write lock")
+      return useReadWriteLock(client, options.ReadWriteLock ?? ReadWriteLock);
+    const Class = options.Semaphore ?? Semaphore;
+    return kind === "weights"
+      ? useWeightedSemaphore(client, Class, permits, faultsEndMs + TTL_MS)
+      : useSemaphore(client, Class, permits);
+  };
   const result = await simulate({
     seed,
     nodes,
@@ -114,11 +126,11 @@ export async function simulateSharedLocks(
       },
     },
     program: async (client) => {
-      const lock =
-        permits > 0
-          ? useSemaphore(client, options.Semaphore ?? Semaphore, permits)
-          : useReadWriteLock(client, options.ReadWriteLock ?? ReadWriteLock);
-      while (client.nowMs < endMs && !client.isClosed) await useOnce(client, lock, tracker);
+      const lock = useLock(client);
+      const runTask = async (): Promise<void> => {
+        while (client.nowMs < endMs && !client.isClosed) await useOnce(client, lock, tracker);
+      };
+      await Promise.all(Array.from({ length: kind === "weights" ? WEIGHTED_TASKS : 1 }, runTask));
       if (client.index === 0 && !client.isClosed) await expectFree(client, lock);
     },
   });
@@ -137,29 +149,6 @@ function planFor(
   );
 }
 
-function useSemaphore(
-  { redlock, checker }: SimulatedClient,
-  Class: typeof Semaphore,
-  permits: number,
-): SharedLock {
-  const semaphore = new Class(redlock, "shared", permits);
-  return {
-    choose: () => ({ lock: semaphore, part: 1 / permits }),
-    keysOf: ({ resources }) => checker.toKeys(resources),
-    isFree: async () => (await semaphore.inspect()).free === permits,
-  };
-}
-
-function useReadWriteLock({ redlock }: SimulatedClient, Class: typeof ReadWriteLock): SharedLock {
-  const lock = new Class(redlock, "shared");
-  return {
-    choose: (chance) =>
-      chance.odds(0.6) ? { lock: lock.read, part: READER_PART } : { lock: lock.write, part: 1 },
-    keysOf: () => [],
-    isFree: async () => (await lock.inspect()).verdict === "free",
-  };
-}
-
 /** Waits for the lock and holds it for a while. */
 async function useOnce(
   client: SimulatedClient,
@@ -167,15 +156,18 @@ async function useOnce(
   tracker: SharingTracker,
 ): Promise<void> {
   const { chance } = client;
-  const { lock, part } = shared.choose(chance);
+  const way = shared.choose(chance);
   const sinceMs = client.nowMs;
   const autoExtend = chance.odds(0.4);
   const waitMs = TTL_MS * chance.pick([0.2, 2, 6]);
   try {
-    const lease = await lock.acquire({ waitMs, autoExtend });
+    const lease = await way.lock.acquire({ ...way.options, waitMs, autoExtend });
+    shared.checkLease?.(lease, way);
     tracker.waited(client, sinceMs);
-    const holder = tracker.begin(client, lease, part, shared.keysOf(lease));
-    for (let steps = chance.whole(1, 4); steps > 0 && lease.isHeld(); steps--) {
+    const holder = tracker.begin(client, lease, way.part, shared.keysOf(lease));
+    // Only a short lease leaves its keys to the next task.
+    const isShort = chance.odds(0.2);
+    for (let steps = isShort ? 0 : chance.whole(1, 4); steps > 0 && lease.isHeld(); steps--) {
       await client.sleep(chance.uniform() ** 2 * TTL_MS * 0.4);
       tracker.check(client);
       if (chance.odds(0.2)) await lease.extend().catch(expectDocumented(client));

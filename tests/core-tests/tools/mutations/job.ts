@@ -1,4 +1,4 @@
-import type { SimulationOptions } from "@redlatch/testing/simulator";
+import type { SharedLockSimulationOptions, SimulationOptions } from "@redlatch/testing/simulator";
 import type { World } from "../simulation/worlds.ts";
 
 /** A job for a worker: simulate these seeds until one violates one of the invariants. */
@@ -8,7 +8,7 @@ export interface Job {
   /** The invariants that count. Undefined if all of them do. */
   readonly invariants: readonly string[] | undefined;
   readonly seeds: readonly number[];
-  readonly conditions?: Partial<SimulationOptions> | undefined;
+  readonly conditions?: Partial<SimulationOptions | SharedLockSimulationOptions> | undefined;
   readonly world?: World | "once" | undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { SimulationOptions } from "@redlatch/testing/simulator";
+import type { SharedLockSimulationOptions, SimulationOptions } from "@redlatch/testing/simulator";
 import type { World } from "../simulation/worlds.ts";
 import { filledIn, toPattern } from "./anchor.ts";
 import type { Definition } from "./definitions.ts";
@@ -12,7 +12,7 @@ export interface Mutation {
   /** Which simulation shows the rule. By default the one of locks. */
   readonly world?: World | "once";
   /** For a rule that few seeds reach: what makes its case frequent. */
-  readonly conditions?: Partial<SimulationOptions>;
+  readonly conditions?: Partial<SimulationOptions | SharedLockSimulationOptions>;
   /** The function, constant or method (`Class.method`) of the core that is changed, or the path of a Lua file. */
   readonly where: string;
   /**

@@ -196,6 +196,7 @@ export class CommandChecker implements LinkWitness {
   }
 
   #sentRelease(message: Message, attempt: Attempt, node: SimulatedNode): void {
+    this.#parts.ownership.releaseSent(message.from, message.token, message.keys);
     this.#parts.rounds.abandon(attempt);
     attempt.releasedBy = message.from;
     attempt.stragglers.delete(node);

@@ -92,6 +92,16 @@ export class OwnershipTracker {
     }
   }
 
+  /** A process sends a release. It must spare the keys of a lease that goes on, because it may arrive at any later time. */
+  releaseSent(processId: string, token: string, keys: readonly string[]): void {
+    for (const belief of new Set(keys.flatMap((key) => [...this.on(key)]))) {
+      if (belief.process.id !== processId || belief.lease.token !== token) continue;
+      this.refresh(belief);
+      if (belief.untilMs > this.#world.nowMs && !belief.isOver)
+        this.#violate(belief, "backing", "goes on although its holder releases one of its keys");
+    }
+  }
+
   /** Returns until when a process believes in its lease, in true time. */
   untilMs(process: Process, token: string): number {
     const belief = Array.from(this.of(process)).find(({ lease }) => lease.token === token);

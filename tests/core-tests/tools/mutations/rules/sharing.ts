@@ -12,6 +12,36 @@ export const SHARING: readonly Mutation[] = [
     replacement: "$vote.outcome",
   },
   {
+    // The next task reuses keys only if it needs as many permits.
+    name: "comparing weights before keys are reused",
+    world: "shared-locks",
+    conditions: { kind: "weights" },
+    violates: ["weight"],
+    where: "anyOf",
+    anchor: "$held.length === $weight",
+    replacement: "true",
+  },
+  {
+    // A node that has granted other permits keeps those that have won, because their release could overtake the repair.
+    name: "keeping the permits that have won on a node that is corrected",
+    world: "shared-locks",
+    conditions: { kind: "weights" },
+    violates: ["backing", "exclusion"],
+    where: "Claim.#align",
+    anchor: "this.#asked.narrow($choice, this.#choice)",
+    replacement: "this.#asked.narrow($choice)",
+  },
+  {
+    // The nodes do not count the holders of permits above a limit that has fallen.
+    name: "admitting nobody while holders fill a new limit",
+    world: "shared-locks",
+    conditions: { kind: "weights" },
+    violates: ["limit"],
+    where: "Limit.admits",
+    anchor: "!this.#hasChanged",
+    replacement: "true",
+  },
+  {
     // Readers and a writer exclude each other on every node.
     name: "readers that a writer keeps out",
     world: "shared-locks",
