@@ -1,4 +1,4 @@
-import type { Redlock, UsingOptions } from "@redlatch/core";
+import type { PermitOptions, Redlock, UsingOptions } from "@redlatch/core";
 import type { Lock, World } from "./world.ts";
 
 /* The kinds of lock, and the ways in which calls for them arrive. */
@@ -17,7 +17,12 @@ export const twoResources =
     redlock.using(["job", "report"], work);
 
 export const permit =
-  ({ core }: World, redlock: Redlock, permits: number, options: UsingOptions = {}): Lock =>
+  (
+    { core }: World,
+    redlock: Redlock,
+    permits: number,
+    options: UsingOptions & PermitOptions = {},
+  ): Lock =>
   (work) =>
     new core.Semaphore(redlock, "api", permits).using(options, work);
 

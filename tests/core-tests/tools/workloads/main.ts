@@ -11,6 +11,7 @@ import { MIXED_CALLS } from "./rows/mixed-calls.ts";
 import { NEW_LINES } from "./rows/new-lines.ts";
 import { OVERLOAD } from "./rows/overload.ts";
 import { RESULTS } from "./rows/results.ts";
+import { WEIGHTS } from "./rows/weights.ts";
 import { WORKERS } from "./rows/workers.ts";
 import { findWorseRows, formatTable, parseTable, type Table } from "./table.ts";
 import type { Core } from "./world.ts";
@@ -21,6 +22,7 @@ const WORKLOADS = [
   NEW_LINES,
   MIXED_CALLS,
   OVERLOAD,
+  WEIGHTS,
   FAULTS,
   RESULTS,
   WORKERS,
@@ -106,7 +108,9 @@ function loadRelease(release: (typeof RELEASES)[number]): Promise<Core> {
 
 async function measureRows(core: Core, only: string, seed: number): Promise<Table> {
   const table = new Map<string, Figures>();
+  const hasWeights = "setPermits" in core.Semaphore.prototype;
   for (const workload of WORKLOADS) {
+    if (!hasWeights && WEIGHTS.includes(workload)) continue;
     for (const client of workload.clients) {
       const name = `${workload.name}, ${client}`;
       if (name.includes(only)) table.set(name, await measure(core, workload, client, seed));
