@@ -137,3 +137,31 @@ describe.each(bothOrders(releasesSince("b09746d")))("first %s, then %s", (first,
     await Promise.all(turns);
   });
 });
+
+describe("weights and changed limits beside 260c9c4e", () => {
+  it("a heavy call gets its turn among busy tasks of that version, which can take its lease over", async () => {
+    const [old, current] = [start("260c9c4e"), start("current", { waitMs: 60_000 })];
+    const turns = old.ask("takeTurns", "api", "permit", 4);
+    for (let turn = 0; turn < 3; turn++) {
+      const before = await old.ask("countTurns");
+      await expect.poll(() => old.ask("countTurns")).toBeGreaterThan(before + 4);
+      await current.ask("acquire", "api", "two permits");
+      expect(await old.ask("tryAcquire", "api", "permit")).toBeNull();
+      await old.ask("restore", "api", await current.ask("handOver", "api"));
+      expect(await old.ask("release", "api")).toBe("released");
+    }
+    await old.ask("stopTurns");
+    await turns;
+  });
+
+  it("the largest limit bounds the holders of both", async () => {
+    const [old, current] = [start("260c9c4e"), start("current")];
+    for (const _ of [1, 2]) await old.ask("acquire", "api", "permit");
+    const acquired = current.ask("acquire", "api", "permit");
+    await expect.poll(() => old.ask("inspectPermits", "api")).toMatchObject({ waiters: 1 });
+    await current.ask("setPermits", "api", 3);
+    await acquired;
+    expect(await current.ask("tryAcquire", "api", "permit")).toBeNull();
+    expect(await old.ask("tryAcquire", "api", "permit")).toBeNull();
+  });
+});

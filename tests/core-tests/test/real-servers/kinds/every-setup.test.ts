@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { CounterElection, Election, type RedisNode, Redlock } from "@redlatch/core";
+import { CounterElection, Election, type RedisNode, Redlock, Semaphore } from "@redlatch/core";
 import { afterAll, beforeAll, describe, it, type TestContext } from "vitest";
 import { LOCKS } from "./locks.ts";
 import { type Deployment, type Kind, SETUPS } from "./setups.ts";
@@ -42,6 +42,7 @@ describe.each(Object.entries(SETUPS))("%s", (_, setup) => {
     return {
       name,
       openLock: async () => LOCKS[kind as keyof typeof LOCKS]((await open()).redlock, name),
+      openSemaphore: async () => new Semaphore((await open()).redlock, name, 2),
       async openElection(candidateId: string) {
         const { redlock, node } = await open();
         const options = { candidateId, retryPeriodMs: 200 };
@@ -120,6 +121,29 @@ describe.each(Object.entries(SETUPS))("%s", (_, setup) => {
       await lease.release();
       await Promise.all(waits);
       expect(hasLine ? order : order.sort()).toEqual([1, 2, 3]);
+    },
+  );
+
+  it.concurrent.for(rows(["permit"]))(
+    "%s %sjob with a weight waits for all its permits, or says why it cannot have them",
+    async ([kind, start], context) => {
+      const { expect } = context;
+      const { name, openSemaphore } = prepare(context, kind, start);
+      const [heavy, light] = [await openSemaphore(), await openSemaphore()];
+      const first = await light.acquire();
+      const acquiring = heavy.acquire({ weight: 2 });
+      if (setup.refusesWeights?.(kind, name)) {
+        await expect(acquiring).rejects.toThrow(/a weight above 1/);
+        return;
+      }
+      if (!setup.hasNoLine?.(kind, name))
+        await expect.poll(() => light.inspect()).toMatchObject({ free: 1, waiters: 1 });
+      await first.release();
+      const lease = await acquiring;
+      expect(lease.resources).toHaveLength(2);
+      await lease.extend();
+      expect(await light.tryAcquire()).toBeNull();
+      expect(await lease.release()).toBe("released");
     },
   );
 

@@ -32,6 +32,8 @@ interface Setup {
   readonly refuses?: readonly [kinds: readonly Kind[], cause: RegExp];
   /** Whether waiters have no line, and so no order. */
   hasNoLine?(kind: Kind, name: string): boolean;
+  /** Whether one command cannot reach several permits. */
+  refusesWeights?(kind: Kind, name: string): boolean;
 }
 
 const LOCKS = "+evalsha +eval +get +set +del +pttl +pexpire +select ~lock:*";
@@ -125,11 +127,13 @@ export const SETUPS: Record<string, Setup> = {
       }),
     names: BRACES,
     hasNoLine: hasSpreadPermits,
+    refusesWeights: hasSpreadPermits,
   },
   "Cluster with the keyPrefix of ioredis": {
     start: () => cluster(async (url) => toClient(new Cluster([url], { keyPrefix: "app:" }))),
     names: BRACES,
     hasNoLine: hasSpreadPermits,
+    refusesWeights: hasSpreadPermits,
   },
   "twemproxy over three servers": {
     async start() {
@@ -145,6 +149,7 @@ export const SETUPS: Record<string, Setup> = {
     },
     names: ["", "{tag}", "}"],
     hasNoLine: isPermit,
+    refusesWeights: isPermit,
   },
   "three databases over Upstash's protocol": {
     async start() {

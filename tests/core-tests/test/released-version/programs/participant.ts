@@ -38,7 +38,11 @@ function keep(name: string, lease: Lease): Held {
 }
 const leaseOn = (name: string): Lease => leases.get(name) as Lease;
 
-const semaphore = (name: string) => new redlatch.Semaphore(redlock, name, 2);
+const semaphores = new Map<string, redlatch.Semaphore>();
+function semaphore(name: string): redlatch.Semaphore {
+  if (!semaphores.has(name)) semaphores.set(name, new redlatch.Semaphore(redlock, name, 2));
+  return semaphores.get(name) as redlatch.Semaphore;
+}
 const readWriteLock = (name: string) => new redlatch.ReadWriteLock(redlock, name);
 const plainLock = (resources: string | string[]) => ({
   acquire: () => redlock.acquire(resources),
@@ -49,10 +53,14 @@ const locks = {
   lock: plainLock,
   pair: (name: string) => plainLock(["another", name]),
   permit: semaphore,
+  "two permits": (name: string) => ({
+    acquire: () => semaphore(name).acquire({ weight: 2 }),
+    tryAcquire: () => semaphore(name).tryAcquire({ weight: 2 }),
+  }),
   read: (name: string) => readWriteLock(name).read,
   write: (name: string) => readWriteLock(name).write,
 };
-export type LockKind = "lock" | "pair" | "permit" | "read" | "write";
+export type LockKind = "lock" | "pair" | "permit" | "two permits" | "read" | "write";
 
 export type ElectionKind = "quorum" | "counter";
 
@@ -98,6 +106,8 @@ const commands = {
     };
     await Promise.all(Array.from({ length: tasks }, runTask));
   },
+  setPermits: async (name: string, permits: number): Promise<void> =>
+    semaphore(name).setPermits(permits),
   countTurns: async (): Promise<number> => turns,
   async stopTurns(): Promise<void> {
     isTakingTurns = false;
