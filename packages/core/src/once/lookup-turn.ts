@@ -60,7 +60,8 @@ export class LookupTurn extends Turn {
 
   /**
    * If callers have a time limit, the oldest waiter has hardly any time left. It would abort, too, and so would each one
-   * after it, however healthy their source is by now.
+   * after it, however healthy their source is by now. But a waiter that has outlived this call has a longer limit or
+   * none, which the work may need.
    */
   #preferNewestIfAborted(): void {
     const hasTurn = this.entry.activeIn.length > 0;

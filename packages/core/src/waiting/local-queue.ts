@@ -165,12 +165,15 @@ export class LocalQueue {
     this.#activate(entry, []);
   }
 
-  /** Puts the call that has come last to the queue of `entry` before all others that wait there. */
+  /** Moves the latest call that has come before `entry` to the front of its queue, or else the latest of all. */
   moveNewestToFront(entry: QueueEntry): void {
     const { waiting } = this.#queue(entry.primitive.queues[0] as string, entry);
-    for (const earlier of [...waiting].slice(0, -1)) {
-      waiting.delete(earlier);
-      waiting.add(earlier);
+    const all = [...waiting];
+    const first = all.findLast((other) => other.cameBefore(entry)) ?? all.at(-1);
+    for (const other of all) {
+      if (other === first) continue;
+      waiting.delete(other);
+      waiting.add(other);
     }
   }
 

@@ -59,6 +59,11 @@ export class QueueEntry {
     return this.activeIn.length === 0 || this.createRefusal !== undefined;
   }
 
+  /** Whether this call has entered the queue before `other`, which may not have entered it at all. */
+  cameBefore(other: QueueEntry): boolean {
+    return (this.number ?? Infinity) < (other.number ?? Infinity);
+  }
+
   /** Whether this call wants no resource that `other` does not want. */
   isWithin(other: QueueEntry): boolean {
     return this.primitive.queues.every((name) => other.primitive.queues.includes(name));

@@ -99,10 +99,10 @@ export class ResourceQueue {
   }
 
   /** The first heavy call that has come before `entry` and is kept waiting. Lighter calls could pass it forever. */
-  findHeavyBefore({ number = Infinity }: QueueEntry): QueueEntry | undefined {
+  findHeavyBefore(entry: QueueEntry): QueueEntry | undefined {
     if (!this.#heavy) return undefined;
     for (const heavy of this.#heavy) {
-      if ((heavy.number as number) >= number) break;
+      if (!heavy.cameBefore(entry)) break;
       if (heavy.isKeptWaiting) return heavy;
     }
     return undefined;

@@ -41,6 +41,18 @@ describe("with a time limit for each request", () => {
     expect(loads).toBeLessThan(10);
   });
 
+  it("a caller without that limit fills the entry if the work takes longer than the limit", async () => {
+    const deployment = new Deployment(1, 1);
+    const redlock = deployment.redlock();
+    const loadSlowly = () => deployment.sleep(500).then(() => 42);
+    const patient = deployment
+      .sleep(50)
+      .then(() => once(redlock, "a", KEEP, loadSlowly))
+      .then(() => deployment.clock.now);
+    await serve(deployment, [redlock], 10, Infinity);
+    expect(await deployment.run(patient)).toBeLessThan(1_400);
+  });
+
   it("once recovers although the oldest waiters have less time left than a round trip", async () => {
     const deployment = new Deployment(1, 10);
     const redlock = deployment.redlock();
