@@ -11,6 +11,7 @@ import { ONCE_ACQUIRE, ONCE_EXTEND, ONCE_STORE } from "../lua/scripts.generated.
 import type { Script, ScriptCall } from "../nodes/script.ts";
 import { siblingKey } from "../nodes/sibling-keys.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
+import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { Claim } from "../quorum/claim.ts";
 import type { Contents, Primitive } from "../quorum/primitive.ts";
 import { readClocks } from "../runtime/clock.ts";
@@ -58,7 +59,7 @@ export class ResultLock {
     return this.#engine.nodeGroup.clock.monotonicMs();
   }
 
-  get #isOnOneNode(): boolean {
+  get isOnOneNode(): boolean {
     return this.#engine.nodeGroup.nodes.length === 1;
   }
 
@@ -91,7 +92,7 @@ export class ResultLock {
     const [token, nowMs] = [claim.fence as number, this.nowMs];
     const neededMs = Math.max(untilMs, nowMs) + tailMs;
     // A record outlives the older ones, which a node that has missed it still has. A single node just overwrites them.
-    const goneMs = this.#isOnOneNode ? neededMs : Math.max(neededMs, this.records.goneMs);
+    const goneMs = this.isOnOneNode ? neededMs : Math.max(neededMs, this.records.goneMs);
     const text = `${token} ${Math.floor(goneMs - untilMs)} ${payload}`;
     const args = ["token", `${token}`, "record", text, "recordTtl", `${Math.ceil(goneMs - nowMs)}`];
     this.#proposals.set(claim.value, { record: { token, payload, untilMs, goneMs }, args });
@@ -104,9 +105,20 @@ export class ResultLock {
    * and may expire as soon as its tail allows.
    */
   mayHaveMissedTombstone({ lock, settings }: LeaseState): boolean {
-    if (!this.#isOnOneNode) return false;
+    if (!this.isOnOneNode) return false;
     const firstGone = deadlineAfter(lock.heldSince, TAIL_MS, settings.driftFactor);
     return remainingMs(firstGone, readClocks(this.#engine.nodeGroup.clock)) <= 0;
+  }
+
+  /** Sends the record of a lease again, with its own token. Resolves with whether all nodes have answered. */
+  async repeatStore({ lock: { claim }, settings }: LeaseState): Promise<boolean> {
+    const round = runOnAllNodes(
+      this.#engine.nodeGroup,
+      settings,
+      (node) => this.#store(node, claim) as ScriptCall,
+    );
+    await round.complete();
+    return round.tally.failed === 0;
   }
 
   /** The error of a call whose records no majority has stored. */

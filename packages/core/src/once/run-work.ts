@@ -31,6 +31,7 @@ export async function runWork<Value>(
       proposal = { payload, untilMs, tokens: [lock.propose(lease, payload, untilMs)] };
       return proposal;
     });
+    if (!isStored(call, proposed) && lock.isOnOneNode) await repeatUntilAnswered(call, lease);
     if (!isStored(call, proposed)) await storeAgain(call, proposed, lease);
     return proposed.payload;
   } catch (error) {
@@ -46,6 +47,21 @@ export async function runWork<Value>(
 
 const isStored = ({ lock }: OnceCall, { tokens }: Proposal): boolean =>
   tokens.some((token) => lock.records.isOnMajority(token));
+
+/**
+ * Repeats the store on a single node until that answers. Only its refusal shows that a later holder has been there, and
+ * a new lease would raise the fence that tells.
+ */
+async function repeatUntilAnswered(call: OnceCall, lease: LeaseState): Promise<void> {
+  const { engine, lock } = call;
+  const { waitMs, retryDelayMs } = retrySettings(call, 0);
+  const endMs = lock.nowMs + waitMs;
+  while (!(await lock.repeatStore(lease))) {
+    if (lock.nowMs >= endMs) throw lock.createStoreError();
+    const pauseMs = Math.min(retryDelayMs, endMs - lock.nowMs);
+    await new Promise<void>((resolve) => engine.nodeGroup.clock.after(pauseMs, resolve));
+  }
+}
 
 /** Stores a result under a new lease, unless a later holder has stored another record, or may have. */
 async function storeAgain(

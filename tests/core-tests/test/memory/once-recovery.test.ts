@@ -222,6 +222,22 @@ describe("on one node", () => {
     );
   });
 
+  it.each([3_000, 100_000])(
+    "long work with a ttlMs of %i stores its value although the node is away just as it ends",
+    async (ttlMs) => {
+      const deployment = new Deployment(1);
+      const isAway = () => deployment.clock.now > 2_000 && deployment.clock.now < 8_150;
+      const redlock = deployment.redlock({ ttlMs }, (node) => ({
+        ...node,
+        send: (...args) => (isAway() ? Promise.reject(new Error("refused")) : node.send(...args)),
+      }));
+      redlock.on("nodeFailed", () => {});
+      const call = () => once(redlock, "a", KEEP, () => deployment.sleep(8_000).then(() => "paid"));
+      expect(await deployment.run(call())).toEqual({ value: "paid", ran: true });
+      expect(await deployment.run(call())).toEqual({ value: "paid", ran: false });
+    },
+  );
+
   it.each([
     ["after a minute, if nobody has had the lock", 60_000, async () => {}],
     [
