@@ -96,8 +96,15 @@ it.each(["is down", "hangs", "goes down during a load"])(
     if (fault === "is down") await server.kill();
     if (fault === "hangs") await server.hang();
     const startMs = performance.now();
-    if (fault === "goes down during a load")
-      expect(await getPrice(redlock, "8", () => server.kill().then(() => 2))).toBe(2);
+    if (fault === "goes down during a load") {
+      const load = async () => {
+        await sleep(100);
+        await server.kill();
+        return 2;
+      };
+      const waiters = Array.from({ length: 5 }, () => getPrice(redlock, "8", load));
+      expect(new Set(await Promise.all(waiters))).toEqual(new Set([2]));
+    }
     const prices = Array.from({ length: 20 }, () => getPrice(redlock, "7", async () => 3));
     expect(new Set(await Promise.all(prices))).toEqual(new Set([3]));
     // Waiting for Redis would take ten seconds.
