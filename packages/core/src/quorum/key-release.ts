@@ -86,6 +86,7 @@ export class KeyRelease {
     if (this.#keys.primitive.ignoresToken) return;
     // The first release is still to come.
     if (refusal && !refusal.votesByNode[index]) return;
+    if (outcome === "failed" && this.#endPause[index]) this.#noteLeftBehind(index);
     // A Worker needs the connection back when the repetitions end, which aborts `writeOptions`.
     if (outcome === "granted" && this.#mayHaveOvertaken(index))
       this.#send(index, cancelsCommands ? writeOptions : new CommandOptions(writeOptions.key));

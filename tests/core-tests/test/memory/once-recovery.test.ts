@@ -179,6 +179,32 @@ describe("over HTTP", () => {
   );
 });
 
+it("tryUsing does not skip its work for the key of an aborted attempt whose command has failed late", async () => {
+  const deployment = new Deployment(1);
+  let failsLate = false;
+  const redlock = deployment.redlock({}, (node) => ({
+    name: node.name,
+    async send(command) {
+      if (!failsLate) return node.send(command);
+      failsLate = false;
+      await deployment.sleep(100);
+      await node.send(command);
+      throw new Error("502");
+    },
+  }));
+  redlock.on("nodeFailed", () => {});
+  await deployment.run(redlock.tryUsing("a", () => {}));
+  failsLate = true;
+  const request = new AbortController();
+  redlock.tryUsing("a", { signal: request.signal }, () => {}).catch(() => {});
+  await deployment.clock.advance(10);
+  request.abort();
+  await deployment.clock.advance(150);
+  await expect(deployment.run(redlock.tryUsing("a", () => {}))).rejects.toMatchObject({
+    code: "QUORUM_UNREACHABLE",
+  });
+});
+
 describe("on one node", () => {
   const RECORD_KEY = "result-00gd0:lock:once:a";
 
