@@ -10,7 +10,7 @@ export interface WaitPolicy {
   /** Whether it stays out of the line on the nodes. The candidates of an election need no order. */
   readonly ignoresLine?: boolean;
   readonly holderDelay?: HolderDelay;
-  /** Its turn in the local queue, if that is not an ordinary one. */
+  /** Its turn in the local queue, if that is not an ordinary one. A call with `isTry` has none. */
   readonly turn?: Turn;
   /** The limit of its semaphore, which may change while it waits. */
   readonly limit?: Limit;

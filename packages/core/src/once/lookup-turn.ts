@@ -46,7 +46,7 @@ export class LookupTurn extends Turn {
 
   override release(lease: EndedLease): Broadcast | undefined {
     this.#preferNewestIfAborted();
-    // With fencing no keys are reused, so there is always a round. It may have stored the result long before its answer.
+    // With fencing no keys are reused, so there is always a round. A node may store the result long before it replies.
     const round = super.release(lease) as Broadcast;
     this.#patience.watch(round.until(majorityAnswer), this.settings, () => this.#leaveQueue());
     return round;

@@ -4,13 +4,13 @@ import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 /** A command is slow when it has taken this many times as long as the last one that was in time. */
 const SLOW_FACTOR = 2;
 
-/** Until a command has been answered, one is slow after this part of its timeout. */
+/** Before the first answer, a command counts as slow after this fraction of its timeout. */
 const FIRST_PATIENCE = 0.1;
 
 /** Timers are no finer than this, in milliseconds. */
 const LEAST_PATIENCE_MS = 1;
 
-/** The engine keeps the patience that any key has learnt last, for the keys that have none yet. */
+/** A key without a measurement uses the last one of any key, which the engine keeps. */
 interface PatienceHost extends Engine {
   oncePatienceMs?: number;
 }

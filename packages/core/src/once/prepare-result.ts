@@ -27,21 +27,24 @@ export function prepareResult<Value>(
   { keepMs, fingerprint }: StoreOptions<Value>,
   value: Value,
 ): PreparedResult {
-  let payload: string | undefined;
-  try {
-    payload = encodePayload({ fingerprint, value });
-    return { payload, untilMs: lock.nowMs + computeKeepMs(keepMs, value) };
-  } catch (error) {
-    // What the program's own function has thrown may show the value.
-    const reason = payload
-      ? "keepMs has thrown, or has not returned a number"
-      : (error as Error).message;
-    engine.nodeGroup.warnings.print(
-      "once",
-      `the value for ${quoteNames(lock.resources)} cannot be stored, so each call runs the work again: ${reason}`,
-    );
-    throw error;
-  }
+  const warnIfItThrows = <Result>(step: () => Result, reason?: string): Result => {
+    try {
+      return step();
+    } catch (error) {
+      engine.nodeGroup.warnings.print(
+        "once",
+        `the value for ${quoteNames(lock.resources)} cannot be stored, so each call runs the work again: ${reason ?? (error as Error).message}`,
+      );
+      throw error;
+    }
+  };
+  const payload = warnIfItThrows(() => encodePayload({ fingerprint, value }));
+  // What the program's own function has thrown may show the value.
+  const ms = warnIfItThrows(
+    () => computeKeepMs(keepMs, value),
+    "keepMs has thrown, or has not returned a number",
+  );
+  return { payload, untilMs: lock.nowMs + ms };
 }
 
 function computeKeepMs<Value>(keepMs: StoreOptions<Value>["keepMs"], value: Value): number {

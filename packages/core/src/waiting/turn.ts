@@ -167,7 +167,7 @@ export class Turn {
     return { lock, leftMs };
   }
 
-  /** If a kind of turn has this method, it is told of each attempt that has begun. */
+  /** Called when an attempt begins, if a kind of turn has this method. */
   watchAttempt?(attempt: Promise<unknown>): void;
 
   /** Lets the other calls know what the votes of an attempt say about the line. */
