@@ -184,11 +184,11 @@ it("tryUsing does not skip its work for the key of an aborted attempt whose comm
   let failsLate = false;
   const redlock = deployment.redlock({}, (node) => ({
     name: node.name,
-    async send(command) {
-      if (!failsLate) return node.send(command);
+    async send(...args) {
+      if (!failsLate) return node.send(...args);
       failsLate = false;
       await deployment.sleep(100);
-      await node.send(command);
+      await node.send(...args);
       throw new Error("502");
     },
   }));
