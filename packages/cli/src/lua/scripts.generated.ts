@@ -3,13 +3,10 @@
 type Script = { readonly sha: string; readonly lua: string };
 
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
-const script = (sha: string, ...pieces: string[]): Script => ({
-  sha,
-  lua: pieces.join("").replace(/^ +/gm, ""),
-});
+const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
 export const FIND_LAST_PERMIT: Script = /* @__PURE__ */ script(
-  "ad66bcd9e3e4f186bff8579199dbddc664bb2e6a",
+  "8410377d2887b607c5897428d72576a673de9409",
   `for number = #KEYS, 1, -1 do
   if redis.call('GET', KEYS[number]) then return number end
 end
@@ -18,7 +15,7 @@ return 0
 );
 
 export const FIND_LINE_SIZES: Script = /* @__PURE__ */ script(
-  "4b278d26acb3961fcadb31d65647fd32844570fa",
+  "22c091e96c0f600e1df980b0cf19a98c4b122278",
   `local reply = 'sizes'
 for size, key in ipairs(KEYS) do
   if type(redis.pcall('GET', key)) == 'string' then reply = reply .. ' ' .. size end

@@ -3,10 +3,7 @@
 type Script = { readonly sha: string; readonly lua: string };
 
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
-const script = (sha: string, ...pieces: string[]): Script => ({
-  sha,
-  lua: pieces.join("").replace(/^ +/gm, ""),
-});
+const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
 export const IS_IN_DATABASE: Script = /* @__PURE__ */ script(
   "9be631201396c086c90c8a0f93ba839d0a1310ea",

@@ -3,10 +3,7 @@
 type Script = { readonly sha: string; readonly lua: string };
 
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
-const script = (sha: string, ...pieces: string[]): Script => ({
-  sha,
-  lua: pieces.join("").replace(/^ +/gm, ""),
-});
+const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
 export const LONGEST_VISIT_MS = 1500;
 
@@ -513,7 +510,7 @@ end
 `;
 
 export const CHECK_FENCE: Script = /* @__PURE__ */ script(
-  "93a0372525e89cd36ceb083c38080e57c48a3fa3",
+  "b862156260e631e1676d874df74ded506f06d028",
   `do
   local fence, token = redis.call('GET', KEYS[1]), tostring(ARGV[1])
   if not token:find('^[1-9]%d*$') or tonumber(token) > 9007199254740991 then
@@ -531,7 +528,7 @@ end
 );
 
 export const COUNTER_ELECTION_CAMPAIGN: Script = /* @__PURE__ */ script(
-  "760aafee59b5aa7bc0b5bc0fef60d1406890321b",
+  "78169481f88efdb46056fd1e328d1b038d161f50",
   INCLUDE_TIME,
   INCLUDE_COUNTER_ELECTION,
   `local key = KEYS[1]
@@ -554,7 +551,7 @@ return describeElection(key, leads and count or '0', now)
 );
 
 export const COUNTER_ELECTION_READ_LEADER: Script = /* @__PURE__ */ script(
-  "f9f7f405973e1ec2e9c204acd7d856ad1c8ec87e",
+  "e90256f4fc99c286c2d9e7f67df92e8023d68f4f",
   INCLUDE_TIME,
   INCLUDE_COUNTER_ELECTION,
   `local key = KEYS[1]
@@ -565,7 +562,7 @@ return describeElection(key, '0', now)
 );
 
 export const COUNTER_ELECTION_RESIGN: Script = /* @__PURE__ */ script(
-  "2ffa684bdf3a5df0a59c75d74c7859c6ac4011ca",
+  "5032d6837bf798cf230c5c23274cd0e556ec7751",
   INCLUDE_TIME,
   INCLUDE_COUNTER_ELECTION,
   `local key = KEYS[1]
@@ -592,7 +589,7 @@ return 'held ' .. leftMs .. ' ' .. holder .. '\\n' .. record
 );
 
 export const ELECTION_WRITE_RECORD: Script = /* @__PURE__ */ script(
-  "88ab498d5008e5ee8183c796db4a38641aa53b60",
+  "301876c3f15ad2c9f910c9a81184865b70f32f8f",
   `local lock, recordKey = KEYS[1], KEYS[2]
 local value, record, ttl = ARGV[1], ARGV[2], ARGV[3]
 local function isRecord(text)
@@ -609,7 +606,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "e02853dfad192656c2fe0538d1044bada077588c",
+  "565c6cb0000fbeb04eb32f33e7bf45ffae0a372f",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_WEIGHTS,
@@ -624,7 +621,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "de7db6d24a39c639bae43bd63e5f1b68db56fe6c",
+  "a7e3cefc328e825bc128f6909fb69b5240395e34",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -659,7 +656,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const MUTEX_EXTEND: Script = /* @__PURE__ */ script(
-  "d935bd459b51041f4f2f7f50a8bf1c11b1176b47",
+  "eb54c61e6dbd6d2de31067b12ef213c1a9a040c3",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_FENCES,
@@ -672,7 +669,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "2e42bc503cdaaa66165c537d91ff625a5a71c496",
+  "7319c0dc2b61d15339ebacd42fba5a474483f30f",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -706,7 +703,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "2696696e559cb36207b210ae11f536afd5a5a940",
+  "44bbe8ad3681f5beaf2e84936b95ee80778d6500",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -733,7 +730,7 @@ return reply
 );
 
 export const MUTEX_REPAIR: Script = /* @__PURE__ */ script(
-  "b788635a7f558860bd25338ee3e13976f5f36167",
+  "6061766506ad1142634716893d704a69167d17bc",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -759,7 +756,7 @@ return 'held 0 ' .. redis.call('GET', key)
 );
 
 export const NODES_EXAMINE: Script = /* @__PURE__ */ script(
-  "1f1ac1c35caeaeffc6957f4f3b2f79462331d10e",
+  "856ddb18ca933c862867e87a395d482b4064a009",
   INCLUDE_RESTART_GUARD,
   `local markerKey = KEYS[1]
 local setup, quarantineMs, isTrusted = ARGV[1], tonumber(ARGV[2]), ARGV[3] == 'trust'
@@ -784,7 +781,7 @@ return marker.serverId .. ' ' .. math.ceil(math.max(0, quarantineMs - ageMs))
 );
 
 export const ONCE_ACQUIRE: Script = /* @__PURE__ */ script(
-  "a0aae6c93f11e6297c5ed146cd58127dd3394fe9",
+  "8851c2eeed5703516c52ca2d0d4419f17600da9a",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -811,7 +808,7 @@ return reply
 );
 
 export const ONCE_EXTEND: Script = /* @__PURE__ */ script(
-  "b39829c3aa19f8c0a078af9f505512856714181d",
+  "06daad232560d6c77d333057f14e42ede642ed3f",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_FENCES,
@@ -827,7 +824,7 @@ return prependRecord(reply, record)
 );
 
 export const ONCE_STORE: Script = /* @__PURE__ */ script(
-  "71f3b4b8c8695097d53157a608b606a6967fd8e6",
+  "2071c276b8b95b6c5702d466b46c70ece992cc91",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -848,7 +845,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "af46ebeaa83829530dd29aa42477f5da0601db71",
+  "acb19043f8c5ae369970806e4af4af5e5604b6ae",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -921,7 +918,7 @@ return acquireInLine(visit, acquireBehind, #permits)
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "38add98c0a4fcf4484c66a233c8fd0304af8d85c",
+  "cc6239e27fbd44792c752412dc15575fbd00919c",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -943,7 +940,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "c7463f48a9f3626c858e0ef3e908c6eae5ad1ed8",
+  "ce9a40fac9b5e57bdbc35adeec20a81b42d9fb8c",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -983,7 +980,7 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
 );
 
 export const READER_ANNOUNCE_WRITER: Script = /* @__PURE__ */ script(
-  "0237ceb27a18cb87fe3f96560c81fe0f5b32868c",
+  "5c2657028b004f2415603407911edd773f338a3b",
   INCLUDE_TIME,
   INCLUDE_READERS,
   INCLUDE_PUBLISH,
@@ -1008,7 +1005,7 @@ return 1
 );
 
 export const READER_EXTEND: Script = /* @__PURE__ */ script(
-  "c3ff6304de50f4ef4c4da9f22f60e9d38e2c868c",
+  "bb9eaba44afa3895c9de49f42eb22d88e0aeed9a",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
@@ -1026,7 +1023,7 @@ return 1
 );
 
 export const READER_LIST: Script = /* @__PURE__ */ script(
-  "c5d075d9f0a982572da965675da04d42f70e7980",
+  "c2779165642e37a3f0ae5a7462f87224b980025c",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
@@ -1046,7 +1043,7 @@ return table.concat(parts, separator)
 );
 
 export const READER_READ: Script = /* @__PURE__ */ script(
-  "08a2344a0c78098587210bc88c361cba63d1a1cd",
+  "59535390a752e6500917305bd58cf0b943bcd4e4",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]
@@ -1062,7 +1059,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "f8441e7c9e86c0b82893a7052becd9eab2743e48",
+  "76eef4f53708fef9b34eb3732d6bc48b547c4c8e",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -1095,7 +1092,7 @@ return reply
 );
 
 export const READER_REPAIR: Script = /* @__PURE__ */ script(
-  "2d6ed9ffeda016d1cf47b4a07c10efedce55d329",
+  "80c2b6c60b487ecfb36c11e4e5e89312eec1d6da",
   INCLUDE_TIME,
   INCLUDE_READERS,
   `local lock, readers = KEYS[1], KEYS[2]

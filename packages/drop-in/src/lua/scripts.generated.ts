@@ -3,13 +3,10 @@
 type Script = { readonly sha: string; readonly lua: string };
 
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
-const script = (sha: string, ...pieces: string[]): Script => ({
-  sha,
-  lua: pieces.join("").replace(/^ +/gm, ""),
-});
+const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
 export const RELEASE: Script = /* @__PURE__ */ script(
-  "ac2d3088b1ec06f10f088bffcabddccbda6853dc",
+  "d7c743934f2f3f3b3810212e7b6407317ddab4ae",
   `local value = ARGV[1]
 local deleted = 0
 for _, key in ipairs(KEYS) do

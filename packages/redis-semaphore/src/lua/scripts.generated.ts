@@ -3,10 +3,7 @@
 type Script = { readonly sha: string; readonly lua: string };
 
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
-const script = (sha: string, ...pieces: string[]): Script => ({
-  sha,
-  lua: pieces.join("").replace(/^ +/gm, ""),
-});
+const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
 const INCLUDE_SEMAPHORE = `local function readOwnMembers(argv)
   local own = {}
@@ -102,7 +99,7 @@ export const PING: Script = /* @__PURE__ */ script(
 );
 
 export const SEMAPHORE_ADD: Script = /* @__PURE__ */ script(
-  "7ccfbf3583b45d69273d4193a312740a91705e2b",
+  "bba2e2d8eb9c4147b754d35b26d4a468bf30a7d5",
   INCLUDE_SEMAPHORE,
   `local members, timeouts = KEYS[1], KEYS[2]
 local timeoutMs, limit, own = tonumber(ARGV[1]), tonumber(ARGV[2]), readOwnMembers(ARGV)
@@ -119,7 +116,7 @@ return 1
 );
 
 export const SEMAPHORE_LIST: Script = /* @__PURE__ */ script(
-  "1e15161f510165172d7fd1f5b168cc57d2b25538",
+  "dbdaf1f50772c562e1a168f6917949a77011a598",
   INCLUDE_SEMAPHORE,
   `local members, timeouts = KEYS[1], KEYS[2]
 local timeoutMs = tonumber(ARGV[1])
@@ -132,7 +129,7 @@ return table.concat(all, string.char(0))
 );
 
 export const SEMAPHORE_REFRESH: Script = /* @__PURE__ */ script(
-  "6e01b24483b782c079928897409bfd1ccbf005cf",
+  "c4097ac778ef314fcfcc1dd34719b3c35166e178",
   INCLUDE_SEMAPHORE,
   `local members, timeouts = KEYS[1], KEYS[2]
 local timeoutMs, own = tonumber(ARGV[1]), readOwnMembers(ARGV)
@@ -145,7 +142,7 @@ return 1
 );
 
 export const SEMAPHORE_REMOVE: Script = /* @__PURE__ */ script(
-  "4e0f334759f64bb402a99a8ff89f565f14fc8361",
+  "75cea45bc7da5b46c58246c5b0e7dc7cc15813ad",
   INCLUDE_SEMAPHORE,
   `local members, timeouts = KEYS[1], KEYS[2]
 local own = readOwnMembers(ARGV)
@@ -158,7 +155,7 @@ return 1
 );
 
 export const SEMAPHORE_RESTORE: Script = /* @__PURE__ */ script(
-  "5614752469040fb1127cd7d493a4d6752307f1f9",
+  "3d2f0bcd31e45cd66f7973a09211cbf86cb17c93",
   INCLUDE_SEMAPHORE,
   `local members, timeouts = KEYS[1], KEYS[2]
 local timeoutMs, own = tonumber(ARGV[1]), readOwnMembers(ARGV)
