@@ -1,5 +1,5 @@
 import { QuorumUnreachableError } from "../base/errors.ts";
-import { roundTimeoutMs } from "../base/settings.ts";
+import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { decideOrSplit, decideVerdict, majorityAnswer, quorumSize } from "../base/tally.ts";
 import { deadlineAfter, elapsedMs, remainingMs } from "../base/validity.ts";
 import { keyValue } from "../base/vote.ts";
@@ -71,7 +71,7 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptRes
     const leftMs = remainingMs(deadline, now);
     if (verdict === "won" && leftMs > 0) {
       if (policy.limit?.admits(turn) === false) {
-        claim.release({ isUndo: true, publishes: settings.wakeUp });
+        withdraw(claim, settings);
         return "crowded out";
       }
       claim.hold();
@@ -94,10 +94,14 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptRes
       hasWonTooLate: verdict === "won",
     });
   } catch (stopped) {
-    // The keys may have kept other clients from the lock, and these may wait to be told of its release.
-    claim.release({ isUndo: true, publishes: settings.wakeUp });
+    withdraw(claim, settings);
     throw stopped;
   }
+}
+
+/** Undoes an attempt that may have won. Its keys may have kept other clients from the lock, so these are told. */
+function withdraw(claim: Claim, settings: Settings): void {
+  claim.release({ isUndo: true, publishes: settings.wakeUp });
 }
 
 async function throwIfNodeListsDiffer({ engine, primitive, settings, wait }: Call): Promise<void> {

@@ -55,7 +55,7 @@ export class ResourceHeldError extends RedlockError {
       owner?: string | undefined;
       /** Whether the same Redlock object holds the lock. */
       isLocal?: boolean;
-      /** What the message says about the lock, if no holder is the reason. */
+      /** @internal What the message says about the lock, if no holder is the reason. */
       state?: string;
     } = {},
   ) {

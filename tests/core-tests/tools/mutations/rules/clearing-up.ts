@@ -14,7 +14,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     // An attempt that the caller aborts is released on all nodes.
     name: "undo on abort",
     violates: ["leftover"],
-    where: "attempt",
+    where: "withdraw",
     anchor: "$claim.release({ isUndo: true, publishes: $settings.wakeUp });",
     replacement: "",
   },
@@ -71,8 +71,8 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "releasing again after an unknown outcome",
     violates: ["leftover"],
     where: "KeyRelease.#repeatIfNeeded",
-    anchor: "else if (!this.#$endPause[index])",
-    replacement: "else if (false)",
+    anchor: "if (!this.#$endPause[index])",
+    replacement: "if (false)",
   },
   {
     // The release is also repeated until the TTL of the last extension has passed.
