@@ -279,9 +279,9 @@ local function acquireInLine(visit, acquire, permits)
   local line = readLine(visit)
   if not line then return (acquire(0)) end
   local firstAhead = line.waitersAhead > 0 and line.entries[1]
-  local reply, taken, sparePermits = acquire(line.holdsAhead, line.hasWriterBehind, firstAhead)
+  local reply, taken = acquire(line.holdsAhead, line.hasWriterBehind, firstAhead)
   if type(reply) == 'table' then return reply end
-  local isLeftToOthers = reply == 0
+  local isLeftToOthers = reply == 0 and not taken
   local isGranted = not taken and not isLeftToOthers
   local goesFirst = line.ownName and readNumber(line.ownName, 1) == 0
   if not taken and not goesFirst then
@@ -289,7 +289,6 @@ local function acquireInLine(visit, acquire, permits)
     if isGranted then line.moved = line.now end
   end
   if isGranted then
-    if sparePermits then callNext(line, visit.channel, #line.entries, true, sparePermits) end
     writeLine(line)
     return reply
   end
@@ -606,7 +605,7 @@ return 1
 );
 
 export const LINE_LEAVE: Script = /* @__PURE__ */ script(
-  "565c6cb0000fbeb04eb32f33e7bf45ffae0a372f",
+  "2cd8254f28cc1f50e07013b2c6b9d6703685212a",
   INCLUDE_ARGUMENTS,
   INCLUDE_VISIT,
   INCLUDE_WEIGHTS,
@@ -621,7 +620,7 @@ return reply
 );
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "a7e3cefc328e825bc128f6909fb69b5240395e34",
+  "8096312f406d61a6e7e8c15d9bf1a500cb0bce68",
   `local value, ttl = ARGV[1], ARGV[2]
 local hasOnlyLine = #KEYS == 2 and #ARGV == 4 and ARGV[3] == 'lines'
 if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1], value, 'PX', ttl, 'NX') then
@@ -669,7 +668,7 @@ return extendKeys(keys.own, keys.fences, value, ttl, options)
 );
 
 export const MUTEX_READ: Script = /* @__PURE__ */ script(
-  "7319c0dc2b61d15339ebacd42fba5a474483f30f",
+  "2f037f055c02cf6fe121692f58475fe539b1d6a3",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_VISIT,
@@ -703,7 +702,7 @@ if not visit.needsLine then return reply end
 );
 
 export const MUTEX_RELEASE: Script = /* @__PURE__ */ script(
-  "44bbe8ad3681f5beaf2e84936b95ee80778d6500",
+  "13d67291956a353331ce0b6c2ae7ed653aca241b",
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   `local value, keepMs = ARGV[1], ARGV[2]
@@ -845,7 +844,7 @@ return 'stored'
 );
 
 export const PERMIT_ACQUIRE: Script = /* @__PURE__ */ script(
-  "acb19043f8c5ae369970806e4af4af5e5604b6ae",
+  "76e5a69c32bd01ab083a87258a874d37700a286a",
   INCLUDE_ARGUMENTS,
   INCLUDE_HOLDER,
   INCLUDE_SET_KEYS,
@@ -911,14 +910,14 @@ if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
   `local function acquireBehind(ahead, _, firstAhead)
   local reply, taken = acquire(ahead)
   if reply == 0 and firstAhead and #free < readWeight(firstAhead) then return reply, 1 end
-  return reply, taken, weight > 1 and #free > weight and #free - weight
+  return reply, taken
 end
 return acquireInLine(visit, acquireBehind, #permits)
 `,
 );
 
 export const PERMIT_RELEASE: Script = /* @__PURE__ */ script(
-  "cc6239e27fbd44792c752412dc15575fbd00919c",
+  "bfb8c5ba15f9ebc4cc14e8111998d8237294a141",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
@@ -940,7 +939,7 @@ return reply
 );
 
 export const READER_ACQUIRE: Script = /* @__PURE__ */ script(
-  "ce9a40fac9b5e57bdbc35adeec20a81b42d9fb8c",
+  "25ac0a919d96b3622d67e70d23c11f910f4b96e6",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,
@@ -1059,7 +1058,7 @@ return string.format('held %.0f ', expiresAt - now) .. value
 );
 
 export const READER_RELEASE: Script = /* @__PURE__ */ script(
-  "76eef4f53708fef9b34eb3732d6bc48b547c4c8e",
+  "8526d6413998c763312cd660837f5b059b9d1425",
   INCLUDE_ARGUMENTS,
   INCLUDE_TIME,
   INCLUDE_READERS,

@@ -191,6 +191,26 @@ describe("the line", () => {
     expect(deployment.clock.now - gaveUpMs).toBeLessThan(10);
   });
 
+  it.each([
+    ["one of the nodes lacks the holder's keys", [4, 4, 4], true],
+    ["many light ones stand behind a heavy one", [8, ...times(12, () => 1)], false],
+  ])("does not let waiters keep waking each other if %s", async (_, weights, losesKeys) => {
+    const deployment = new Deployment(3);
+    let messages = 0;
+    const subscribe = (node: RedisNode) => deployment.subscribing(node, () => messages++);
+    const open = () => new Semaphore(deployment.redlock({}, subscribe), "s", 10);
+    await deployment.run(open().acquire({ weight: 8 }));
+    await deployment.clock.advance(10);
+    if (losesKeys) deployment.servers[2]!.flush();
+    for (const weight of weights) {
+      void open().acquire({ weight });
+      await deployment.clock.advance(20);
+    }
+    messages = 0;
+    await deployment.clock.advance(1_000);
+    expect(messages).toBeLessThan(losesKeys ? 50 : 5);
+  });
+
   it("calls as many waiters as a release has made room for", async () => {
     const deployment = new Deployment(1);
     const open = () => start(deployment, 6, true);

@@ -285,8 +285,7 @@ end
 -- the status of the line if it is a refusal.
 --
 -- `acquire(holdsAhead, hasWriterBehind, firstAhead)` sets the keys, unless they are taken or have to be left to those
--- ahead. It returns the reply, the number of the key that is taken, and how many permits a heavy caller has left free.
--- `permits` is 1 unless the lock is a semaphore.
+-- ahead. It returns the reply, and the number of the key that is taken. `permits` is 1 unless the lock is a semaphore.
 local function acquireInLine(visit, acquire, permits)
   -- 1. Drop the waiters that are overdue, and find the caller's place.
   local line = readLine(visit)
@@ -294,9 +293,9 @@ local function acquireInLine(visit, acquire, permits)
 
   -- 2. Take the lock if it is free and nobody is ahead. A table is an error.
   local firstAhead = line.waitersAhead > 0 and line.entries[1]
-  local reply, taken, sparePermits = acquire(line.holdsAhead, line.hasWriterBehind, firstAhead)
+  local reply, taken = acquire(line.holdsAhead, line.hasWriterBehind, firstAhead)
   if type(reply) == 'table' then return reply end
-  local isLeftToOthers = reply == 0
+  local isLeftToOthers = reply == 0 and not taken
   local isGranted = not taken and not isLeftToOthers
 
   -- 3. If the lock was free, a hold has ended. Readers do not measure it, because they find the lock free in groups.
@@ -307,9 +306,8 @@ local function acquireInLine(visit, acquire, permits)
     if isGranted then line.moved = line.now end
   end
 
-  -- 4. A winner leaves the line. Releases may have called only a heavy one, so that passes on what it does not need.
+  -- 4. A winner leaves the line.
   if isGranted then
-    if sparePermits then callNext(line, visit.channel, #line.entries, true, sparePermits) end
     writeLine(line)
     return reply
   end

@@ -78,7 +78,7 @@ local function acquireBehind(ahead, _, firstAhead)
   local reply, taken = acquire(ahead)
   -- While the first waiter lacks permits, the semaphore is as good as taken, and nobody needs to call that waiter.
   if reply == 0 and firstAhead and #free < readWeight(firstAhead) then return reply, 1 end
-  return reply, taken, weight > 1 and #free > weight and #free - weight
+  return reply, taken
 end
 
 return acquireInLine(visit, acquireBehind, #permits)
