@@ -5,7 +5,7 @@ import { attempt } from "./attempt.ts";
 import type { Call } from "./call.ts";
 import type { Engine } from "./engine.ts";
 import { describeRefusal } from "./refusal.ts";
-import { replaceWaiter, startCall } from "./start-call.ts";
+import { startCall } from "./start-call.ts";
 import type { LookupPolicy, WaitPolicy } from "./wait-policy.ts";
 
 /**
@@ -30,14 +30,12 @@ export async function acquire(
   settings: Settings,
   policy: Partial<LookupPolicy> = {},
 ): Promise<LeaseState | undefined> {
-  let waiter = startCall(engine, primitive, settings, policy);
+  const waiter = startCall(engine, primitive, settings, policy);
   const { call } = waiter;
   const { turn, wait } = call;
   if (policy.limit) {
     policy.limit.add(turn);
-    turn.onMove = () => {
-      waiter = replaceWaiter(waiter);
-    };
+    turn.onMove = () => waiter.endPause();
   }
   try {
     wait.throwIfStopped();
@@ -54,19 +52,18 @@ export async function acquire(
         const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs);
         return reportLease(call, lease, waiter.failedAttempts);
       }
-      // The limit may change during the attempt, and with it the waiter.
-      const sender = waiter;
-      const attempting = attempt(call, sender);
+      waiter.followLimit();
+      const attempting = attempt(call, waiter);
       turn.watchAttempt?.(attempting);
       const result = await attempting;
       if (result instanceof LeaseState) return reportLease(call, result, waiter.failedAttempts + 1);
-      if (result === "crowded out") {
+      if (result === "over limit") {
         turn.stepBack();
         continue;
       }
       // Throws when the call is over.
-      const needsPause = sender.noteFailure(result);
-      if (needsPause && sender === waiter) await waiter.pause(result);
+      const needsPause = waiter.noteFailure(result);
+      if (needsPause) await waiter.pause(result);
     }
   } catch (error) {
     turn.giveUp();

@@ -27,8 +27,8 @@ export interface AttemptPlan {
   wrapUndo(): WrapCall | undefined;
 }
 
-/** A call is crowded out if the nodes have granted its permits, but its own limit has no room for them. */
-export type AttemptResult = LeaseState | FailedAttempt | "crowded out";
+/** `over limit` means that the nodes have granted the permits, but the call's own limit has no room for them. */
+export type AttemptResult = LeaseState | FailedAttempt | "over limit";
 
 /**
  * Attempts once to get the lock: the five steps of the algorithm in the Redis documentation ("Distributed Locks with
@@ -72,7 +72,7 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptRes
     if (verdict === "won" && leftMs > 0) {
       if (policy.limit?.admits(turn) === false) {
         withdraw(claim, settings);
-        return "crowded out";
+        return "over limit";
       }
       claim.hold();
       const lock = shortLived({ token, owner, claim, deadline, heldSince: start });

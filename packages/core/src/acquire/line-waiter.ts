@@ -46,8 +46,12 @@ export class LineWaiter extends Waiter {
     return hasLine && respectsLine ? this.#place.take.bind(this.#place) : undefined;
   }
 
+  override endPause(): void {
+    this.#timer.interrupt();
+  }
+
   override end(): void {
-    this.#timer.stop();
+    this.#timer.listen([]);
     super.end();
   }
 

@@ -31,6 +31,7 @@ export class RetryTimer {
   #failures = 0;
   #splitVotesInRow = 0;
   #hasMessage = false;
+  #isSleeping = false;
   #wake: (() => void) | undefined;
   readonly #onMessage = (): void => {
     this.#hasMessage = true;
@@ -66,10 +67,10 @@ export class RetryTimer {
     this.#channels = channels;
   }
 
-  /** Stops listening, and ends the sleep. */
-  stop(): void {
+  /** Stops listening, and ends the sleep if there is one. */
+  interrupt(): void {
     this.listen(NO_CHANNELS);
-    this.#onMessage();
+    if (this.#isSleeping) this.#onMessage();
   }
 
   /** The delay that the line asks for, or else a backoff. It is shorter if the lock will be free sooner. */
@@ -107,11 +108,14 @@ export class RetryTimer {
     const { engine, primitive, wait } = this.#call;
     const sleepMs = Math.min(delayMs, wait.leftMs());
     const { resources } = primitive;
+    // A listener of the event may already interrupt it.
+    this.#isSleeping = true;
     engine.nodeGroup.events.emit("waiting", { resources, delayMs: sleepMs, ahead });
-    if (this.#hasMessage) return;
-    await wait.sleep(sleepMs, (wake) => {
-      this.#wake = wake;
-    });
+    if (!this.#hasMessage)
+      await wait.sleep(sleepMs, (wake) => {
+        this.#wake = wake;
+      });
+    this.#isSleeping = false;
   }
 
   #backOff(failure: FailedAttempt, uniform: number): number {

@@ -3,7 +3,6 @@ import type { ReleaseOutcome } from "../base/events.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { checkOption, type Rule } from "../base/validate.ts";
 import { createPermit, permitResource } from "../primitives/permit/permit.ts";
-import { getWeight } from "../quorum/primitive.ts";
 import { Limit } from "../waiting/limit.ts";
 import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
@@ -25,7 +24,7 @@ const CHANGED_PERMITS: Rule = [
 /** The option that only the calls of a semaphore have. */
 export interface PermitOptions {
   /**
-   * How many permits the call takes, all at once: an integer from 1 to 1,000. Later calls do not pass it while it waits.
+   * How many permits the call takes, all at once: an integer from 1 to 1,000. Later calls wait behind it.
    * Its commands grow with this number. Behind twemproxy it has to be 1.
    *
    * @defaultValue 1
@@ -75,16 +74,16 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
    * @throws TypeError or RangeError for a wrong name or number.
    */
   constructor(redlock: Redlock<Fencing>, name: string, permits: number, defaults?: LockDefaults) {
-    const limit = new Limit(permits);
+    const limit = new Limit(permits, (...args) => createPermit(name, ...args));
     const withWeight =
       (weight: number): LockKind =>
       (engine, settings, policy) =>
-        acquire(engine, createPermit(name, limit.permits, settings, weight), settings, {
+        acquire(engine, limit.createPrimitive(weight, settings), settings, {
           ...policy,
           limit,
         });
     super(redlock, name, withWeight(1), defaults, (given: UsingOptions & PermitOptions) => {
-      if (!Object.hasOwn(given, "weight")) return undefined;
+      if (!("weight" in Object(given))) return undefined;
       const { weight = 1, ...options } = given;
       checkOption("weight", weight, PERMITS);
       return { options, kind: withWeight(weight) };
@@ -107,15 +106,13 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
   setPermits(permits: number): void {
     checkOption("permits", permits, CHANGED_PERMITS);
     (this as { permits: number }).permits = permits;
-    this.#limit.change(permits, ({ primitive, settings }) =>
-      createPermit(this.name, permits, settings, getWeight(primitive)),
-    );
+    this.#limit.change(permits);
   }
 
   /** Asks every node who holds the permits, and for how long. Changes nothing, and does not reject if nodes fail. */
   async inspect(): Promise<SemaphoreInspection> {
     const { engine, settings } = this.#redlock["~open"]();
-    const { lines } = createPermit(this.name, this.permits, settings);
+    const { lines } = this.#limit.createPrimitive(1, settings);
     const permits = await Promise.all(
       this.#resources().map((resource, permit) =>
         inspect(engine, settings, resource, permit === 0 ? lines : []),

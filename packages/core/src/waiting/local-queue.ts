@@ -139,7 +139,7 @@ export class LocalQueue {
    * Moves a call or a holder to the queue of another primitive. A competitor stays one if there is room for it. Returns
    * the function that admits calls to both queues: call it when all have moved.
    */
-  move(entry: QueueEntry, primitive: Primitive): () => void {
+  move(entry: QueueEntry, primitive: Primitive, ticket: number | undefined): () => void {
     const { lease, activeIn, isWaiting } = entry;
     const before = entry.primitive.queues;
     for (const name of before) this.#queues.get(name)?.deleteWaiting(entry);
@@ -149,6 +149,7 @@ export class LocalQueue {
     entry.arrival = entry.createRefusal = undefined;
 
     if (isWaiting) this.enter(entry);
+    if (ticket) entry.arrival = { ticket };
     if (lease || (activeIn.length > 0 && !this.#findPredecessor(entry)))
       this.#activate(entry, primitive.queues);
     if (lease) for (const name of primitive.queues) this.#queue(name, entry).noteHolder(entry);

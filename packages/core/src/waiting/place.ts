@@ -13,8 +13,8 @@ import type { Visit } from "./visit.ts";
 /** The place of one call in a line on the nodes. A call for several resources stands in one line at a time. */
 export class Place {
   readonly #lines: Lines;
-  readonly #primitive: Primitive;
   readonly #settings: Settings;
+  #primitive: Primitive;
   /** The resource in whose line it stands. Until one was refused, it respects the lines of all. */
   #resource: number | undefined;
   /** The ticket and the id of the process, or "" without a ticket. */
@@ -74,7 +74,7 @@ export class Place {
     const { freeShare, random } = this.#settings;
     const { capacity, hasSeveralHolders, isReader } = this.#primitive;
     // The time from one holder to the next. The permits of a semaphore are held at the same time.
-    const paceMs = (heldMs + 2 * this.#roundTripMs) / (isReader ? 1 : capacity);
+    const paceMs = (heldMs + 2 * this.#roundTripMs) / (isReader ? 1 : Math.max(1, capacity));
     // A busy lock is kept free for FREE_MS at random, so often that these times add up to `freeShare` of its holds.
     const isBusy = isWantedHere || this.hasTicket;
     const chance = (freeShare * paceMs) / FREE_MS;
@@ -109,6 +109,15 @@ export class Place {
     if (this.hasTicket) return false;
     this.#takeTicket(nextTicket(statuses), token);
     return true;
+  }
+
+  /** Goes over to the line of another primitive, without standing in it yet. Returns the ticket that it had, or 0. */
+  move(primitive: Primitive): number {
+    const ticket = Number(this.#ticket.slice(0, TICKET_WIDTH));
+    if (this.#isWaiting) this.#leave();
+    this.#ticket = "";
+    this.#primitive = primitive;
+    return ticket;
   }
 
   /** Ends the waiting. A winner's entries have gone with its grants, or go with its release. */

@@ -86,18 +86,15 @@ export class Turn {
     this.entry.onLeave = listener;
   }
 
-  /** Goes on in the queue of another primitive. Returns the function that admits calls: see `LocalQueue.move`. */
+  /** Goes on in the queue and line of another primitive. Returns the function that admits calls: see `LocalQueue.move`. */
   move(primitive: Primitive): () => void {
     this.#detach();
-    const admit = this.queue.move(this.entry, primitive);
+    // With their tickets, the calls of several processes keep their order in the new line.
+    const ticket = this.#place?.move(primitive) || this.entry.arrival?.ticket;
+    const admit = this.queue.move(this.entry, primitive, ticket);
     if (this.entry.isWaiting) this.#shareAttempts();
     this.onMove?.();
     return admit;
-  }
-
-  /** Replaces the place in the line on the nodes. */
-  takePlace(place: Place | undefined): void {
-    this.#place = place;
   }
 
   /** Lets a call wait for its turn again that may not keep what it has won. */

@@ -128,6 +128,56 @@ describe("a call that waits for other processes", () => {
   });
 });
 
+describe("when all processes change their limits", () => {
+  /** One process holds all permits, and the others wait in the line, in their order. */
+  async function lineUp(permits: number, waiters: number) {
+    const deployment = new Deployment(1);
+    const open = () => {
+      const redlock = deployment.redlock({}, (node) => deployment.subscribing(node));
+      return new Semaphore(redlock, "s", permits);
+    };
+    const [holder, ...others] = times(waiters + 1, open);
+    const leases = await deployment.run(Promise.all(times(permits, () => holder!.acquire())));
+    const order: number[] = [];
+    const calls = others.map(async (semaphore, place) => {
+      await deployment.sleep(10 * place);
+      await semaphore.using(() => deployment.sleep(50 * order.push(place)));
+    });
+    await deployment.clock.advance(500);
+    for (const semaphore of [holder!, ...others].reverse()) {
+      semaphore.setPermits(permits - 1);
+      await deployment.clock.advance(10);
+    }
+    await deployment.clock.advance(1_500);
+    await deployment.run(Promise.all(leases.map((lease) => lease.release())));
+    return { deployment, order, calls };
+  }
+
+  it("their waiters keep their order", async () => {
+    const { deployment, order, calls } = await lineUp(2, 4);
+    await deployment.run(Promise.all(calls));
+    expect(order).toEqual([0, 1, 2, 3]);
+  });
+
+  it("the releases of earlier holders call the waiters in the new line", async () => {
+    const { deployment, order } = await lineUp(4, 3);
+    await deployment.clock.advance(10);
+    expect(order).toHaveLength(3);
+  });
+});
+
+it("calls end in time although the limit changes during each of their attempts", async () => {
+  const { deployment, semaphore } = start(20, new Deployment(1, 30));
+  await deployment.run(start(21, deployment).semaphore.acquire({ weight: 21 }));
+  const calls = [semaphore.acquire({ waitMs: 200 }), semaphore.tryAcquire()];
+  const seen = calls.map((call) => watched(deployment.clock, call));
+  for (let step = 1; step < 60; step++) {
+    semaphore.setPermits(20 + (step % 2));
+    await deployment.clock.advance(20);
+  }
+  expect(seen.map(({ state }) => state)).toEqual(["rejected", "resolved"]);
+});
+
 describe("a call that is heavier than the limit", () => {
   it("sends nothing, blocks nobody, and goes on when the limit rises", async () => {
     const { deployment, semaphore, counter } = start(2);
