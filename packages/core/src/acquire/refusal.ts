@@ -12,7 +12,11 @@ export const UNRELEASED_KEY: Error = new Error(
 );
 
 /** The error of a call that ends with this attempt. */
-export function createRefusal(failure: FailedAttempt, resources: readonly string[]): RedlockError {
+export function createRefusal(
+  failure: FailedAttempt,
+  resources: readonly string[],
+  weight?: number,
+): RedlockError {
   const { votes, isAnswered, expired, rival, rivalStays, holder } = failure;
   const { nodes } = failure.undo;
   if (!isAnswered)
@@ -22,7 +26,7 @@ export function createRefusal(failure: FailedAttempt, resources: readonly string
     return new QuorumUnreachableError(resources, votes, nodes, { cause: UNRELEASED_KEY });
   const silentNodes = nodes - votes.filter((vote) => vote.outcome !== "failed").length;
   const rivalMayHold = rivalStays && rival.nodes + silentNodes >= quorumSize(nodes);
-  return new ResourceHeldError(resources, votes, rivalMayHold ? rival : holder);
+  return new ResourceHeldError(resources, votes, { ...(rivalMayHold ? rival : holder), weight });
 }
 
 /** Throws if the nodes can never grant what was asked for, so that waiting would not help. */

@@ -62,7 +62,7 @@ export abstract class Waiter implements AttemptPlan {
     throwIfUnsupported(this.call, failure);
     const refusal = createRefusal.bind(undefined, failure);
     const keepsTurn = turn.noteFailure(refusal, isConclusive(failure));
-    if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources);
+    if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);
     // A call that has lost its turn waits in the local queue instead.
     return keepsTurn && !isOutdated;
   }

@@ -57,9 +57,11 @@ export class ResourceHeldError extends RedlockError {
       isLocal?: boolean;
       /** @internal What the message says about the lock, if no holder is the reason. */
       state?: string;
+      /** @internal How many permits the call needs. */
+      weight?: number | undefined;
     } = {},
   ) {
-    const { owner, isLocal } = holder;
+    const { owner, isLocal, weight = 1 } = holder;
     // Local leases report fractional milliseconds.
     const remainingMs = holder.remainingMs && Math.ceil(holder.remainingMs);
     const by = owner === undefined ? "" : ` by ${shorten(owner)}`;
@@ -75,8 +77,9 @@ export class ResourceHeldError extends RedlockError {
     const local = isLocal
       ? ", by a lease of this same Redlock: locks are not reentrant (to nest plain locks, use reentrant() of redlatch/reentrant)"
       : "";
+    const note = weight > 1 ? `, so fewer than the ${weight} permits of this call are free` : local;
     super(
-      `${quoteNames(resources)} is ${holder.state ?? state}${by}${left}${local}`,
+      `${quoteNames(resources)} is ${holder.state ?? state}${by}${left}${note}`,
       resources,
       votes,
     );

@@ -74,22 +74,25 @@ export class QueueEntry {
     const { resources } = this.primitive;
     if (this.isTooHeavy)
       return new ResourceHeldError(resources, [], { state: describeLimit(this.primitive) });
+    const { weight = 1 } = predecessor.primitive;
+    const isKept = weight > 1 && !predecessor.lease && predecessor.cameBefore(this);
+    // If the nodes have not answered that call, the caller has to learn it.
+    if (isKept && predecessor.createRefusal?.(resources).code !== "QUORUM_UNREACHABLE") {
+      const state = `kept for an earlier call that needs ${weight} permits`;
+      return new ResourceHeldError(resources, [], { state });
+    }
     // A holder in this process knows best, and then this call's own last attempt.
     const prefersOwnAttempt = !predecessor.lease && this.createRefusal !== undefined;
     const { lease, createRefusal } = prefersOwnAttempt ? this : predecessor;
     const remainingMs = lease?.possibleMs();
     const isLocal = Boolean(remainingMs);
     if (!isLocal && createRefusal) return createRefusal(resources);
-    const weight = getWeight(predecessor.primitive);
-    if (!lease && weight > 1)
-      return new ResourceHeldError(resources, [], {
-        state: `kept for an earlier call that needs ${weight} permits`,
-      });
     const owner = lease?.lock.owner;
     return new ResourceHeldError(resources, lease?.lock.claim.votes, {
       remainingMs,
       owner,
       isLocal,
+      weight: this.primitive.weight,
     });
   }
 }

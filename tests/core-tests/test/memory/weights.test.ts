@@ -78,6 +78,22 @@ describe("a call with a weight", () => {
     expect(new Set(released)).toEqual(new Set(["lock:{s}#2"]));
   });
 
+  it("says in its error how many permits it needs, and so does a light call behind it", async () => {
+    const deployment = new Deployment(1);
+    const [holder, other] = times(2, () => start(deployment, 10));
+    await deployment.run(holder!.acquire({ weight: 4 }));
+    const refuse = (semaphore: Semaphore, weight: number, waitMs: number) =>
+      semaphore.acquire({ weight, waitMs }).catch((error) => error.message);
+    const light = deployment.sleep(10).then(() => refuse(other!, 1, 20));
+    const calls = [refuse(holder!, 8, 50), refuse(other!, 8, 50), light];
+    const heavy = expect.stringMatching(/ms, so fewer than the 8 permits of this call are free$/);
+    expect(await deployment.run(Promise.all(calls))).toEqual([
+      heavy,
+      heavy,
+      '"s" is kept for an earlier call that needs 8 permits',
+    ]);
+  });
+
   it.each([0, 1.5, 1_001, "2"])("refuses the weight %j", async (weight) => {
     const semaphore = new Semaphore(createSetup(1).redlock(), "s", 3);
     await expect(semaphore.acquire({ weight: weight as number })).rejects.toThrow(
