@@ -1,5 +1,6 @@
 import { getWeight, type Primitive } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
+import { findHolder, findPredecessor, mayPass, type Queues } from "./precedence.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
 import type { AttemptRecord } from "./shared-attempts.ts";
@@ -7,14 +8,15 @@ import type { Succession } from "./streak.ts";
 
 /**
  * The calls of one Redlock wait in a queue for each resource, first in, first out. While the lock is taken, only the first
- * one competes with other processes. A call uses this class through its `Turn`.
- *
- * A call that cannot have all its resources yet is passed by calls that want only some of them. It keeps no resource
- * while it waits for another one, which rules out deadlocks. A call that waits for several permits is never passed.
+ * one competes with other processes. A call uses this class through its `Turn`. `precedence.ts` has the rules.
  */
 export class LocalQueue {
   readonly #queues = new Map<string, ResourceQueue>();
   #calls = 0;
+
+  get queues(): Queues {
+    return this.#queues;
+  }
 
   /** Puts a call at the end of its queues. */
   enter(entry: QueueEntry): void {
@@ -65,8 +67,8 @@ export class LocalQueue {
    */
   begin(entry: QueueEntry, isLast = false): QueueEntry | undefined {
     this.#removeExpiredHolders(entry);
-    const predecessor = this.#findPredecessor(entry, isLast);
-    if (predecessor && isLast && this.#mayPass(entry)) {
+    const predecessor = findPredecessor(this.#queues, entry, isLast);
+    if (predecessor && isLast && mayPass(this.#queues, entry)) {
       // The call does not count as a competitor, or a stream of such calls would keep the others from their turn. It
       // leaves its ticket to the calls that came with it.
       entry.arrival = undefined;
@@ -150,7 +152,7 @@ export class LocalQueue {
 
     if (isWaiting) this.enter(entry);
     if (ticket) entry.arrival = { ticket };
-    if (lease || (activeIn.length > 0 && !this.#findPredecessor(entry)))
+    if (lease || (activeIn.length > 0 && !findPredecessor(this.#queues, entry)))
       this.#activate(entry, primitive.queues);
     if (lease) for (const name of primitive.queues) this.#queue(name, entry).noteHolder(entry);
     return () => {
@@ -185,104 +187,12 @@ export class LocalQueue {
     return succession;
   }
 
-  /** The next call, if it wants the same resources as `holder`, may follow it, and waits for nothing else. */
-  findNextTask(holder: QueueEntry, held: Primitive): QueueEntry | undefined {
-    const waiting = this.#queues.get(holder.primitive.queues[0] as string)?.waiting ?? [];
-    for (const next of waiting) {
-      const wantsTheSame = next.isWithin(holder) && holder.isWithin(next);
-      if (wantsTheSame && next.primitive.mayFollow?.(held) === false) break;
-      const canBegin = next.onTurn !== undefined && !this.#findPredecessor(next, false, holder);
-      if (wantsTheSame && canBegin) return next;
-      // A call for other resources is passed only if it cannot begin yet.
-      if (wantsTheSame || canBegin) break;
-    }
-    return undefined;
-  }
-
-  /** The call that keeps `tryAcquire` from asking the nodes: a holder, a heavy call that waits, or itself if it is too heavy. */
-  findObstacle(entry: QueueEntry): QueueEntry | undefined {
-    if (entry.isTooHeavy) return entry;
-    const { queues } = entry.primitive;
-    const holder = this.findHolder(queues, getWeight(entry.primitive));
-    return holder ?? this.#queues.get(queues[0] as string)?.findHeavyBefore(entry);
-  }
-
-  /** Whether the holders in this process leave room for a call. */
-  fitsBesideHolders({ isTooHeavy, primitive }: QueueEntry): boolean {
-    const isHeld = (name: string): boolean =>
-      !!this.#queues.get(name)?.isHeld(getWeight(primitive));
-    return !isTooHeavy && !primitive.queues.some(isHeld);
-  }
-
-  /** A holder in this process, if the holders leave no room for this weight in one of these queues. */
-  findHolder(names: readonly string[], weight = 1): QueueEntry | undefined {
-    for (const name of names) {
-      const queue = this.#queues.get(name);
-      if (!queue?.isHeld(weight)) continue;
-      const holder = queue.active.find(({ lease }) => lease);
-      if (holder?.lease?.possibleMs()) return holder;
-    }
-    return undefined;
-  }
-
   /** A lease that is asked for its time, and has expired, leaves the queue. `entry` may get the room that this makes. */
   #removeExpiredHolders(entry: QueueEntry): void {
     // The empty callback marks the call as parked, so that `#admit` may choose it.
     entry.onTurn = () => {};
-    this.findHolder(entry.primitive.queues, getWeight(entry.primitive));
+    findHolder(this.#queues, entry.primitive.queues, getWeight(entry.primitive));
     entry.onTurn = undefined;
-  }
-
-  /**
-   * The call that comes before `entry`: it has one of the same resources, or waits for nothing but these, or has
-   * reserved one. A call that is too heavy is its own predecessor.
-   *
-   * @param leaving - A holder whose room counts as free.
-   */
-  #findPredecessor(
-    entry: QueueEntry,
-    isLast = false,
-    leaving?: QueueEntry,
-  ): QueueEntry | undefined {
-    const { queues, hasSeveralHolders } = entry.primitive;
-    if (entry.isTooHeavy) return entry;
-    if (entry.activeIn === queues) return undefined;
-    const weight = getWeight(entry.primitive);
-    for (const name of queues) {
-      const queue = this.#queue(name, entry);
-      const getsRoom =
-        leaving?.activeIn.includes(name) && queue.hasRoom(weight - getWeight(leaving.primitive));
-      if (queue.isFull(weight) && !entry.activeIn.includes(name) && !getsRoom)
-        return queue.findBlocker();
-    }
-    const comesFirst = (earlier: QueueEntry): boolean =>
-      (earlier.reserves && !isLast) || earlier.isWithin(entry);
-    for (const name of queues) {
-      const queue = this.#queue(name, entry);
-      // Calls for a permit or a read lock need only room that no heavy call waits for.
-      const earlier = hasSeveralHolders
-        ? queue.findHeavyBefore(entry)
-        : queue.findEarlier(entry, comesFirst);
-      if (!earlier) continue;
-      earlier.hasBlocked = true;
-      return earlier;
-    }
-    return undefined;
-  }
-
-  /** Whether a call whose time is over asks the nodes although it is not its turn. */
-  #mayPass(entry: QueueEntry): boolean {
-    const { queues, sharesAttempts } = entry.primitive;
-    if (sharesAttempts) return this.#queue(queues[0] as string, entry).isWorthAsking(entry);
-    // It does if the calls before it hold nothing and need other resources, too, because then the lock may stay free.
-    const wantsNoMore = (other: QueueEntry): boolean => other.isWithin(entry);
-    return queues.every((name) => {
-      const queue = this.#queue(name, entry);
-      const isTaken = queue.active.some(
-        (other) => other !== entry && (other.lease || wantsNoMore(other)),
-      );
-      return !isTaken && !queue.findEarlier(entry, wantsNoMore);
-    });
   }
 
   /** Makes a call compete or hold in these queues and no others. */
@@ -311,7 +221,7 @@ export class LocalQueue {
     if (!queue) return;
     for (const next of queue.waiting) {
       if (queue.isFull(1) || queue.competitors >= queue.waiting.size) return;
-      if (next.onTurn && !this.#findPredecessor(next)) this.#wake(next, succession);
+      if (next.onTurn && !findPredecessor(this.#queues, next)) this.#wake(next, succession);
       if (getWeight(next.primitive) > 1 && next.isKeptWaiting) {
         next.hasBlocked = true;
         return;

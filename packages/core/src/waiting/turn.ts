@@ -10,6 +10,7 @@ import type { CancellableWait } from "./cancellable-wait.ts";
 import type { HeldLock, QueuedLease } from "./held-lock.ts";
 import type { LocalQueue } from "./local-queue.ts";
 import type { Place } from "./place.ts";
+import { findNextTask, findObstacle, fitsBesideHolders } from "./precedence.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { SharedAttempts } from "./shared-attempts.ts";
 import {
@@ -63,7 +64,7 @@ export class Turn {
 
   /** Whether the holders in this process leave room for the call. */
   get fitsBesideHolders(): boolean {
-    return this.queue.fitsBesideHolders(this.entry);
+    return fitsBesideHolders(this.queue.queues, this.entry);
   }
 
   get hasLease(): boolean {
@@ -233,7 +234,9 @@ export class Turn {
     const { lock, deadline, leftMs, keepMs, now } = lease;
     const streak = this.#streak as Streak;
     const mayPassOn = leftMs > 0 && keepMs === 0;
-    const nextTask = mayPassOn ? queue.findNextTask(entry, lock.claim.primitive) : undefined;
+    const nextTask = mayPassOn
+      ? findNextTask(queue.queues, entry, lock.claim.primitive)
+      : undefined;
     const successor = mayContinue(streak, now) ? nextTask : undefined;
     if (successor && canReuseKeys(lease, settings, successor.settings)) {
       queue.leave(entry, successor, this.#succession({ ...lock, deadline, heldSince: now }, true));
@@ -305,7 +308,7 @@ export class ImmediateTurn extends Turn {
   override request(): void {}
 
   override tryBegin(): boolean {
-    const obstacle = this.queue.findObstacle(this.entry);
+    const obstacle = findObstacle(this.queue.queues, this.entry);
     if (obstacle) throw this.entry.createLocalRefusal(obstacle);
     return true;
   }

@@ -97,7 +97,7 @@ export const WAITING: readonly Mutation[] = [
     // A task that waits for several resources does not block tasks that want only some of them.
     name: "passing a task that waits for more",
     violates: ["queue"],
-    where: "LocalQueue.#findPredecessor",
+    where: "findPredecessor",
     anchor: "|| $earlier.$isWithin($entry)",
     replacement: "|| true",
   },
