@@ -92,12 +92,11 @@ export class OwnershipTracker {
     }
   }
 
-  /** A process sends a release. It must spare the keys of a lease that goes on, because it may arrive at any later time. */
+  /** A process sends a release. It must not name only some keys of its lease, because it may arrive at any later time. */
   releaseSent(processId: string, token: string, keys: readonly string[]): void {
     for (const belief of new Set(keys.flatMap((key) => [...this.on(key)]))) {
       if (belief.process.id !== processId || belief.lease.token !== token) continue;
-      this.refresh(belief);
-      if (belief.untilMs > this.#world.nowMs && !belief.isOver)
+      if (belief.keys.some((key) => !keys.includes(key)))
         this.#violate(belief, "backing", "goes on although its holder releases one of its keys");
     }
   }
