@@ -36,7 +36,7 @@ const MARKS = {
   fenceGuard: "STALE_TOKEN '",
   once: "recordKey",
   ReadWriteLock: "readers-1bd48:",
-  Semaphore: "local holders, free",
+  Semaphore: "local function takePermits",
 } as const;
 
 it("a program that imports only the lock contains none of the rest", async () => {
