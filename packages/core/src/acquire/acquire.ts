@@ -43,6 +43,8 @@ export async function acquire(
     for (;;) {
       if (!turn.tryBegin(wait)) await turn.waitToBegin(wait);
       wait.throwIfStopped();
+      // The limit may have fallen since the turn began.
+      if (turn.isTooHeavy) continue;
       if (policy.needsNoLock?.()) {
         turn.giveUp();
         return undefined;

@@ -67,6 +67,11 @@ export class Turn {
     return fitsBesideHolders(this.queue.queues, this.entry);
   }
 
+  /** Whether the call needs more permits than there are. */
+  get isTooHeavy(): boolean {
+    return this.entry.isTooHeavy;
+  }
+
   get hasLease(): boolean {
     return this.entry.lease !== undefined;
   }

@@ -189,6 +189,24 @@ describe("a call that is heavier than the limit", () => {
     expect((await deployment.run(heavy)).resources).toHaveLength(3);
   });
 
+  it.each([0, 1, 2, 3, 4, 5])(
+    "asks for no permit of a limit that falls %i microtasks after its turn has come",
+    async (microtasks) => {
+      const { deployment, semaphore, redlock } = start(1);
+      const verdicts: string[] = [];
+      redlock.on("attempt", ({ verdict }) => verdicts.push(verdict));
+      semaphore.setPermits(0);
+      const call = watched(deployment.clock, semaphore.acquire());
+      semaphore.setPermits(1);
+      for (let count = 0; count < microtasks; count++) await null;
+      semaphore.setPermits(0);
+      await deployment.clock.advance(100);
+      // An attempt that was sent in time wins, and gives its permit back.
+      expect(verdicts).not.toContain("lost");
+      expect(call.state).toBe("pending");
+    },
+  );
+
   it("says why it has failed, and can be aborted", async () => {
     const { deployment, semaphore, redlock, counter } = start(2);
     await expect(deployment.run(semaphore.acquire({ weight: 3, waitMs: 50 }))).rejects.toThrow(
