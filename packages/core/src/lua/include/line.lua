@@ -24,7 +24,7 @@ local FREE_MS = 200
 local MOST_WAITERS = 128
 
 -- Versions without weights leave one permit for each entry. So a heavy waiter at the front is stored once for each of
--- its permits, up to this many times. Those versions then have room for as many other waiters.
+-- its permits, up to this many times. The limit leaves half of the line to the other waiters.
 local MOST_COPIES = 64
 
 -- Until a line knows its pace, its first waiter pauses at least this long, or twice as long if it is alone. Each
