@@ -64,7 +64,7 @@ it.each(["redis://:s3cret@a", "a:1,password=s3cret", btoa("s3cret".repeat(20))])
 );
 
 it("the key prefix and the restart guard come from the environment", () => {
-  expect(readLockSettings({})).toEqual({});
+  expect(readLockSettings({})).toEqual({ keyPrefix: "lock:" });
   const { keyPrefix, restartGuard } = readLockSettings({
     REDLATCH_KEY_PREFIX: "app:",
     REDLATCH_RESTART_GUARD: "30s,durable",

@@ -12,7 +12,7 @@ const connectTo = (node: RedisNode): Connection => ({
   nodes: [node],
   links: [],
   source: "--nodes",
-  settings: {},
+  settings: { keyPrefix: "lock:" },
   close: async () => {},
 });
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
+import { lineKey } from "../src/base/key-names.ts";
 import { resolveOptions } from "../src/base/settings.ts";
 import type { Vote } from "../src/base/vote.ts";
 import { recordKeys } from "../src/election/leader-record.ts";
-import { lineKey } from "../src/nodes/sibling-keys.ts";
 import { createPermit, permitResource } from "../src/primitives/permit/permit.ts";
 import { readerKeys, waitingKey } from "../src/primitives/reader/reader.ts";
 import {

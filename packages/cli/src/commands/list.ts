@@ -43,7 +43,7 @@ async function list(pattern: string, options: ListOptions, terminal: Terminal): 
   const { stdout, stderr, interrupted } = terminal;
   const connection = await connect(options, terminal);
   try {
-    const { keyPrefix = "lock:" } = connection.settings;
+    const { keyPrefix } = connection.settings;
     const found = await listLocks(connection, pattern, options.limit, interrupted);
     const { locks, truncated, failures } = found;
     const hasQuorum = failures.length < connection.nodes.length / 2;

@@ -12,6 +12,7 @@ import { integer } from "../arguments/integer.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
+import { MOST_PERMITS } from "../key-names.ts";
 import { trackDeadline } from "../supervision/deadline.ts";
 import { findExtensionFailure } from "../supervision/extension-failure.ts";
 import {
@@ -88,7 +89,11 @@ export function runCommand(
         "0s",
       ),
     )
-    .option("--permits <count>", "let this many commands run at the same time", integer(1, 1_000))
+    .option(
+      "--permits <count>",
+      "let this many commands run at the same time",
+      integer(1, MOST_PERMITS),
+    )
     .addOption(
       new Option(
         "-s, --shared",

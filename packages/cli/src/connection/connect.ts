@@ -77,7 +77,7 @@ function createRedlock(nodes: readonly RedisNode[], settings: LockSettings): Red
 /** Waits until a majority has answered, all nodes have answered or failed, or the time is over. */
 async function firstContact(
   links: readonly Link[],
-  { keyPrefix = "lock:" }: LockSettings,
+  { keyPrefix }: LockSettings,
   interrupted: AbortSignal,
 ): Promise<void> {
   const signal = AbortSignal.timeout(FIRST_CONTACT_MS);

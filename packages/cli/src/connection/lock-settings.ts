@@ -1,11 +1,15 @@
-import type { RedlockOptions, RestartGuard } from "@redlatch/core";
+import type { RestartGuard } from "@redlatch/core";
 import { parseDuration } from "../arguments/duration.ts";
 import { unquote } from "../arguments/unquote.ts";
 import { UsageError } from "../errors/usage-error.ts";
+import { DEFAULT_KEY_PREFIX } from "../key-names.ts";
 import type { Environment } from "./find-addresses.ts";
 
 /** The settings that all clients of a lock have to share. */
-export type LockSettings = Pick<RedlockOptions, "keyPrefix" | "restartGuard">;
+export interface LockSettings {
+  readonly keyPrefix: string;
+  readonly restartGuard?: RestartGuard | undefined;
+}
 
 /**
  * Reads the settings from REDLATCH_KEY_PREFIX and REDLATCH_RESTART_GUARD.
@@ -14,8 +18,9 @@ export type LockSettings = Pick<RedlockOptions, "keyPrefix" | "restartGuard">;
  *   `30s` or `30s,durable`.
  */
 export function readLockSettings(environment: Environment): LockSettings {
-  const { REDLATCH_KEY_PREFIX: keyPrefix, REDLATCH_RESTART_GUARD: guard } = environment;
-  if (keyPrefix && keyPrefix !== unquote(keyPrefix.replace(/\s#.*/, "")))
+  const { REDLATCH_KEY_PREFIX: keyPrefix = DEFAULT_KEY_PREFIX, REDLATCH_RESTART_GUARD: guard } =
+    environment;
+  if (keyPrefix !== unquote(keyPrefix.replace(/\s#.*/, "")))
     throw new UsageError(
       `REDLATCH_KEY_PREFIX has quotes, spaces, a comment or a line end around it, so it names other locks: got ${JSON.stringify(keyPrefix)}`,
     );

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RedisNode, Redlock } from "@redlatch/core";
-import { fenceKey } from "../lock-status/fence-key.ts";
+import { DEFAULT_KEY_PREFIX, FENCE_PREFIX } from "../key-names.ts";
 import { tellOfFailures } from "./nodes/failures.ts";
 import { heal, letHappen, planFaults, quorumSize } from "./nodes/faults.ts";
 import type { NodeSet } from "./nodes/node-set.ts";
@@ -78,7 +78,11 @@ class Stage {
     const lease = await this.#observer.acquire(this.#resource, { ...contact, signal });
     await lease.release();
     tell = (text) => this.#tell(text);
-    const lines = openingLines(this.#plan.workers, this.#nodeSet, `lock:${this.#resource}`);
+    const lines = openingLines(
+      this.#plan.workers,
+      this.#nodeSet,
+      DEFAULT_KEY_PREFIX + this.#resource,
+    );
     for (const text of [...lines, ...early]) tell(text);
   }
 
@@ -123,7 +127,7 @@ class Stage {
 
   /** By themselves they would expire a day after the demo. */
   async #removeFences(): Promise<void> {
-    const key = fenceKey(`lock:${this.#resource}`);
+    const key = FENCE_PREFIX + DEFAULT_KEY_PREFIX + this.#resource;
     const signal = AbortSignal.timeout(this.#nodeSet.nodeTimeoutMs);
     const late = new Promise((resolve) => signal.addEventListener("abort", resolve));
     const removed = this.#nodes.map((node) => node.send(["DEL", key], { key, signal }));

@@ -1,7 +1,7 @@
 import { Redlock, type RedlockOptions } from "@redlatch/core";
 import { formatDuration } from "../arguments/duration.ts";
 import { reasonText } from "../errors/reason.ts";
-import { fenceKey } from "../lock-status/fence-key.ts";
+import { DEFAULT_KEY_PREFIX, FENCE_PREFIX, MARKER_PREFIX, siblingKey } from "../key-names.ts";
 import { error, type Problem, warning } from "./finding.ts";
 import type { Server } from "./server.ts";
 
@@ -11,8 +11,8 @@ export const PERMISSIONS: Readonly<
 > = {
   locks: "+evalsha +eval +get +set +del +pttl +pexpire +select ~lock:*",
   wakeUps: "+publish +subscribe +unsubscribe &lock:*",
-  fencing: `+time ~${fenceKey("*")}`,
-  restartGuard: "+info +time ~restart-guard:*",
+  fencing: `+time ~${FENCE_PREFIX}*`,
+  restartGuard: `+info +time ~${MARKER_PREFIX}*`,
 };
 
 const TTL_MS = 4_000;
@@ -36,7 +36,7 @@ export async function checkFencing(server: Server): Promise<Problem | undefined>
   if ((await tryLock(server, {})) !== undefined) throw new Error("grants no locks at all");
   const reason = await tryLock(server, { fencing: true });
   // It would live for a day.
-  await server.ask(["DEL", fenceKey(server.key, server.node)]).catch(() => {});
+  await server.ask(["DEL", siblingKey(server.node, FENCE_PREFIX, server.key)]).catch(() => {});
   if (reason === undefined) return undefined;
   const text = "grants no fencing tokens, which redlatch run and elections need";
   return warning(`${text}: ${reason}${advice(server, reason, "fencing")}`);
@@ -110,6 +110,6 @@ function createRedlock({ node, settings }: Server, options: RedlockOptions): Red
 /** Names the missing permissions, if the server has refused a command for that reason. */
 function advice({ settings, link }: Server, reason: string, row: keyof typeof PERMISSIONS): string {
   if (!/NOPERM|ACL|user executing the script/.test(reason)) return "";
-  const permissions = PERMISSIONS[row].replace("lock:", settings.keyPrefix ?? "lock:");
+  const permissions = PERMISSIONS[row].replace(DEFAULT_KEY_PREFIX, settings.keyPrefix);
   return `. The ACL user needs ${permissions}${link.minReplicas > 0 ? " +wait" : ""}`;
 }

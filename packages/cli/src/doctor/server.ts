@@ -26,7 +26,7 @@ export class Server {
     this.link = link;
     this.settings = settings;
     this.resource = `redlatch-doctor:${randomUUID()}`;
-    this.key = (settings.keyPrefix ?? "lock:") + this.resource;
+    this.key = settings.keyPrefix + this.resource;
   }
 
   /**

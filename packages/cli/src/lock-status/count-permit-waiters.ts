@@ -1,8 +1,8 @@
 import { type Command, type RedisNode, Semaphore } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { lineKey, MOST_PERMITS, permitBase, permitLine } from "../key-names.ts";
 import { FIND_LINE_SIZES } from "../lua/scripts.generated.ts";
-import { MOST_PERMITS, permitBase } from "./permit-names.ts";
 
 const TIME_LIMIT_MS = 1_000;
 
@@ -11,8 +11,8 @@ export async function countPermitWaiters(
   { redlock, nodes, settings }: Connection,
   name: string,
 ): Promise<number> {
-  const base = `${settings.keyPrefix ?? "lock:"}${permitBase(name)}`;
-  const lines = Array.from({ length: MOST_PERMITS }, (_, index) => `${base}#of${index + 1}`);
+  const base = settings.keyPrefix + permitBase(name);
+  const lines = Array.from({ length: MOST_PERMITS }, (_, index) => permitLine(base, index + 1));
   const answers = await Promise.all(nodes.map((node) => findSizes(node, lines)));
   let waiters = 0;
   for (const size of new Set(answers.flat()))
@@ -22,14 +22,8 @@ export async function countPermitWaiters(
 
 /** Returns the numbers of permits that a node has a line for, or none if it fails. */
 async function findSizes(node: RedisNode, lines: readonly string[]): Promise<readonly number[]> {
-  const keys = lines.map((line) => lineKey(line, node));
+  const keys = lines.map((line) => lineKey(node, line));
   const command: Command = ["EVAL", FIND_LINE_SIZES.lua, String(keys.length), ...keys];
   const reply = await askNode(node, command, keys[0] as string, TIME_LIMIT_MS).catch(() => "");
   return String(reply).split(" ").slice(1).map(Number);
-}
-
-/** The key of a semaphore's line. A Cluster may name it differently. */
-function lineKey(line: string, node: RedisNode): string {
-  const key = `${line}:line%7B%7D`;
-  return node.colocate?.(key, line) ?? key;
 }

@@ -24,7 +24,7 @@ function describeVerdict({ resource, verdict, holder, permits, readers }: LockSt
 }
 
 /** Describes the holder and what each server says, for people. */
-export function statusText(status: LockStatus, { keyPrefix = "lock:" }: LockSettings): string {
+export function statusText(status: LockStatus, { keyPrefix }: LockSettings): string {
   // Servers that call the name of a semaphore free know of no ordinary lock with this name.
   const nodes = status.nodes.filter(({ state }) => !status.permits || state !== "free");
   const width = Math.max(...nodes.map(({ node }) => node.length));
@@ -55,7 +55,7 @@ function holderLines(status: LockStatus): readonly string[] {
 }
 
 /** The same as an object for JSON. */
-export function statusJson(status: LockStatus, { keyPrefix = "lock:" }: LockSettings): object {
+export function statusJson(status: LockStatus, { keyPrefix }: LockSettings): object {
   const { resource, verdict, holder, since, permits, readers, nodes } = status;
   return {
     resource,

@@ -1,8 +1,8 @@
 import { type Command, type Inspection, type RedisNode, Semaphore } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { MOST_PERMITS, permitBase, permitName } from "../key-names.ts";
 import { FIND_LAST_PERMIT } from "../lua/scripts.generated.ts";
-import { MOST_PERMITS, permitBase } from "./permit-names.ts";
 
 const TIME_LIMIT_MS = 1_000;
 
@@ -11,11 +11,11 @@ export async function findPermits(
   { redlock, nodes, settings }: Connection,
   name: string,
 ): Promise<readonly Inspection[]> {
-  const base = `${settings.keyPrefix ?? "lock:"}${permitBase(name)}`;
-  const keys = Array.from({ length: MOST_PERMITS }, (_, permit) => `${base}#${permit}`);
+  const base = settings.keyPrefix + permitBase(name);
+  const keys = Array.from({ length: MOST_PERMITS }, (_, permit) => permitName(base, permit));
   const command: Command = ["EVAL", FIND_LAST_PERMIT.lua, String(keys.length), ...keys];
   const findLast = (node: RedisNode): Promise<number> =>
-    askNode(node, command, `${base}#0`, TIME_LIMIT_MS).then(Number, (error) =>
+    askNode(node, command, permitName(base, 0), TIME_LIMIT_MS).then(Number, (error) =>
       /NOPERM/.test(error.message) ? 0 : -1,
     );
   const answers = await Promise.all(nodes.map(findLast));

@@ -1,8 +1,8 @@
 import { type Inspection, ReadWriteLock, type Redlock } from "@redlatch/core";
 import type { Connection } from "../connection/connect.ts";
 import { reasonText } from "../errors/reason.ts";
+import { isAuxiliaryKey, parsePermitName } from "../key-names.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
-import { findSemaphore } from "./permit-names.ts";
 import { READERS_TOKEN } from "./read-status.ts";
 import { scanKeys } from "./scan-keys.ts";
 
@@ -10,14 +10,7 @@ const SEARCH_MS = 30_000;
 /** How many locks are inspected at the same time. */
 const BATCH = 100;
 
-/**
- * The key of a line of waiters repeats the lock's key in braces, with or without the client's prefix, or has encoded
- * braces. A Cluster client may encode those once more.
- */
-const LINE_KEY = /^(.+):line\{.*\1\}$|:line%(25)?7B/s;
-/** What is stored beside the locks. It is found if the prefix is empty. */
-const OTHER_KEY =
-  /^(fence-4b6a|term-0lqh|readers-1bd48|waiting-a5bc8|result-00gd0|node-list|restart-guard):/;
+const findSemaphore = (resource: string): string | undefined => parsePermitName(resource)?.base;
 
 export interface ListedLock extends Pick<Inspection, "resource" | "verdict" | "waiters"> {
   readonly kind: "lock" | "permit" | "shared";
@@ -66,15 +59,14 @@ async function findNames(
   limit: number,
   signal: AbortSignal,
 ): Promise<Search> {
-  const { keyPrefix: prefix = "lock:" } = settings;
+  const { keyPrefix: prefix } = settings;
   const matches = createMatcher(pattern);
   const names = new Set<string>();
   const failures: LockList["failures"][number][] = [];
   const endMs = performance.now() + SEARCH_MS;
   let truncated = false;
   const add = (key: string): void => {
-    const isLock = !LINE_KEY.test(prefix + key) && !OTHER_KEY.test(prefix + key);
-    if (key && isLock && matches(key)) names.add(key);
+    if (key && !isAuxiliaryKey(prefix + key) && matches(key)) names.add(key);
   };
   const scans = links.map(async (link) => {
     try {

@@ -7,10 +7,9 @@ import {
 } from "@redlatch/core";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { FENCE_PREFIX, parsePermitName, siblingKey } from "../key-names.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
-import { fenceKey } from "./fence-key.ts";
 import { findPermits } from "./find-permits.ts";
-import { findSemaphore } from "./permit-names.ts";
 
 /** Who holds a lock, and what each server says about it. */
 export interface LockStatus extends Inspection {
@@ -38,7 +37,7 @@ const NO_KEY = -2;
 /** Asks all servers. Does not reject if they fail. */
 export async function readStatus(connection: Connection, resource: string): Promise<LockStatus> {
   // Those who wait for a semaphore also wait for each of its permits.
-  const semaphore = findSemaphore(resource);
+  const semaphore = parsePermitName(resource)?.base;
   const [status, permitWaiters] = await Promise.all([
     readHolders(connection, resource),
     semaphore ? countPermitWaiters(connection, semaphore) : 0,
@@ -66,7 +65,7 @@ async function readHolders(connection: Connection, resource: string): Promise<Lo
   if (inspection.verdict !== "held") return inspection;
   if (inspection.holder?.token === READERS_TOKEN)
     return new ReadWriteLock(connection.redlock, resource).inspect();
-  const lockKey = `${connection.settings.keyPrefix ?? "lock:"}${resource}`;
+  const lockKey = connection.settings.keyPrefix + resource;
   const tokens = await Promise.all(
     inspection.nodes.map((node, index) => readToken(connection, lockKey, node, index, askedMs)),
   );
@@ -91,7 +90,7 @@ async function readToken(
 ): Promise<number | "none" | "unknown"> {
   if (lock.state !== "held") return "unknown";
   const node = nodes[index] as RedisNode;
-  const key = fenceKey(lockKey, node);
+  const key = siblingKey(node, FENCE_PREFIX, lockKey);
   const ask = (command: "GET" | "PTTL") => askNode(node, [command, key], key, TIME_LIMIT_MS);
   try {
     const [token, leftMs] = await Promise.all([ask("GET"), ask("PTTL")]);

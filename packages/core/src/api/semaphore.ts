@@ -1,5 +1,6 @@
 import { acquire } from "../acquire/acquire.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
+import { MOST_PERMITS } from "../base/key-names.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { checkOption, type Rule } from "../base/validate.ts";
 import { createPermit, permitResource } from "../primitives/permit/permit.ts";
@@ -12,13 +13,13 @@ import type { Redlock } from "./redlock.ts";
 const PERMITS: Rule = [
   "number",
   "an integer from 1 to 1,000",
-  (permits: number) => Number.isInteger(permits) && permits >= 1 && permits <= 1_000,
+  (permits: number) => Number.isInteger(permits) && permits >= 1 && permits <= MOST_PERMITS,
 ];
 
 const CHANGED_PERMITS: Rule = [
   "number",
   "an integer from 0 to 1,000",
-  (permits: number) => Number.isInteger(permits) && permits >= 0 && permits <= 1_000,
+  (permits: number) => Number.isInteger(permits) && permits >= 0 && permits <= MOST_PERMITS,
 ];
 
 /** The option that only the calls of a semaphore have. */

@@ -1,5 +1,6 @@
 import { type Clock, systemClock } from "../runtime/clock.ts";
 import { type Random, systemRandom } from "../runtime/random.ts";
+import { DEFAULT_KEY_PREFIX } from "./key-names.ts";
 import type { RedlockOptions, RestartGuard, UsingOptions } from "./options.ts";
 import type { RedisNode } from "./redis-node.ts";
 import {
@@ -88,7 +89,7 @@ const DEFAULTS: Settings = Object.freeze({
   fencing: false,
   wakeUp: true,
   keepLostKeys: false,
-  keyPrefix: "lock:",
+  keyPrefix: DEFAULT_KEY_PREFIX,
   clock: systemClock,
   random: systemRandom,
   freeShare: 0,

@@ -1,21 +1,18 @@
 import type { Engine } from "../acquire/engine.ts";
 import { QuorumUnreachableError } from "../base/errors.ts";
+import { siblingKey, TERM_PREFIX } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { findHolder, isComplete, quorumSize, type Tally } from "../base/tally.ts";
 import { readDenial, type Vote } from "../base/vote.ts";
 import { ELECTION_READ_LEADER, ELECTION_WRITE_RECORD } from "../lua/scripts.generated.ts";
-import { siblingKey } from "../nodes/sibling-keys.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { HeldLock } from "../waiting/held-lock.ts";
 import type { Leader } from "./election-types.ts";
 
-/** The prefix that makes a lock's key the key of its leader's record. */
-const RECORD_PREFIX = "term-0lqh:";
-
 export const recordKeys = (node: RedisNode, key: string): readonly string[] => [
   key,
-  siblingKey(node, RECORD_PREFIX, key),
+  siblingKey(node, TERM_PREFIX, key),
 ];
 
 /**

@@ -1,5 +1,5 @@
+import { isSibling } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
-import { isSibling } from "./sibling-keys.ts";
 
 /**
  * Adapts a node whose client is connected to twemproxy. All servers behind the proxy are one node.

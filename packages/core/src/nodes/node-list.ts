@@ -1,3 +1,4 @@
+import { NODE_LIST_PREFIX } from "../base/key-names.ts";
 import type { Command, RedisNode } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
@@ -8,8 +9,6 @@ import type { NodeGroup } from "./node-group.ts";
 import { chooseList, findConflict, type StoredList } from "./node-list-overlap.ts";
 import { isRefusal, replyText, sendCommand } from "./run-script.ts";
 
-/** The key is this and the `keyPrefix`, so applications on the same Redis can have different nodes. */
-const LIST_PREFIX = "node-list:";
 /** After this time a client that was refused compares again. */
 const REFUSED_FOR_MS = 10_000;
 /** With "refuse": after this time a client compares again if a node has not answered. */
@@ -100,7 +99,7 @@ export class NodeListCheck {
     const others = findConflict(nodes.map(listedName), this.#lists);
     if (!others && this.#answers >= quorumSize(nodes.length)) this.#verdict = {};
     if (!others || this.#verdict?.mismatch) return;
-    const message = `other clients use ${others.join(", ")} and can hold the same locks: all clients need the same nodes. If none uses those any more, delete ${LIST_PREFIX}${keyPrefix} there`;
+    const message = `other clients use ${others.join(", ")} and can hold the same locks: all clients need the same nodes. If none uses those any more, delete ${NODE_LIST_PREFIX}${keyPrefix} there`;
     const error = new Error(message);
     this.#verdict = { mismatch: error };
     if (!events.isHeard("nodeListMismatch") && !printed.has(message)) {
@@ -111,7 +110,7 @@ export class NodeListCheck {
   }
 
   #read(node: RedisNode, settings: Settings): Promise<StoredList> {
-    return this.#send(node, ["GET", LIST_PREFIX + settings.keyPrefix], settings).then(
+    return this.#send(node, ["GET", NODE_LIST_PREFIX + settings.keyPrefix], settings).then(
       (reply) => replyText(reply ?? ""),
       (error) => {
         if (isRefusal(error) && !/^(LOADING|BUSY) /.test(error.message)) return undefined;
@@ -125,7 +124,9 @@ export class NodeListCheck {
     const list = chooseList(nodes.map(listedName), this.#lists);
     nodes.forEach((node, index) => {
       if (answered.has(index) && (this.#lists[index] ?? list) !== list)
-        this.#send(node, ["SET", LIST_PREFIX + settings.keyPrefix, list], settings).catch(() => {});
+        this.#send(node, ["SET", NODE_LIST_PREFIX + settings.keyPrefix, list], settings).catch(
+          () => {},
+        );
     });
   }
 

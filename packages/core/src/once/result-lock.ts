@@ -2,6 +2,7 @@ import { acquire } from "../acquire/acquire.ts";
 import type { Engine } from "../acquire/engine.ts";
 import type { LookupPolicy } from "../acquire/wait-policy.ts";
 import { QuorumUnreachableError } from "../base/errors.ts";
+import { RESULT_PREFIX, siblingKey } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { deadlineAfter, remainingMs } from "../base/validity.ts";
@@ -9,7 +10,6 @@ import { parseVote, type Vote } from "../base/vote.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import { ONCE_ACQUIRE, ONCE_EXTEND, ONCE_STORE } from "../lua/scripts.generated.ts";
 import type { Script, ScriptCall } from "../nodes/script.ts";
-import { siblingKey } from "../nodes/sibling-keys.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { Claim } from "../quorum/claim.ts";
@@ -22,9 +22,6 @@ import type { SharedRounds } from "./shared-rounds.ts";
 
 /** When a node may grant the lock. Otherwise it only reads the record, and denies the lock. */
 type Grants = "always" | "without result" | "never";
-
-/** The prefix that makes a lock's key the key of its record. */
-const RECORD_PREFIX = "result-00gd0:";
 
 /** A record outlives its result by at least this long, so that callers that poll still find it. */
 const TAIL_MS = 5_000;
@@ -187,7 +184,7 @@ export class ResultLock {
   }
 
   #recordKey(node: RedisNode): string {
-    return siblingKey(node, RECORD_PREFIX, this.#mutex.key);
+    return siblingKey(node, RESULT_PREFIX, this.#mutex.key);
   }
 
   /** Keeps the record out of the vote, which events and errors show. */

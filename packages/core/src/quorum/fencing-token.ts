@@ -1,12 +1,9 @@
+import { FENCE_PREFIX, siblingKey } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import { quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
 import type { Script, ScriptCall } from "../nodes/script.ts";
-import { siblingKey } from "../nodes/sibling-keys.ts";
 import type { Contents } from "./primitive.ts";
-
-/** The prefix that makes a lock's key the key of its fence. */
-const FENCE_PREFIX = "fence-4b6a:";
 
 /** A node accepts a proposed token only if it differs from the node's clock by at most this many microseconds. */
 const BOUND_US = 10_000_000;

@@ -1,4 +1,5 @@
 import { QuorumUnreachableError } from "../base/errors.ts";
+import { MARKER_PREFIX } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
@@ -15,9 +16,6 @@ import { Broadcast, needsEveryVote } from "./broadcast.ts";
  * `lua/include/restart-guard.lua` says how it notices that. Other commands are safe: holders only ask about their own
  * keys, and a repair only sets keys that are free.
  */
-
-/** The marker's key is this and the `keyPrefix`, so applications on the same Redis can have different guards. */
-const MARKER_PREFIX = "restart-guard:";
 
 /** What the replies of `lua/nodes/examine.lua` mean. */
 const WRONG: Readonly<Record<string, string>> = {

@@ -1,9 +1,9 @@
+import { lineChannel } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LineStatus } from "../base/vote.ts";
 import { LINE_LEAVE, TICKET_WIDTH } from "../lua/scripts.generated.ts";
 import type { ScriptCall } from "../nodes/script.ts";
-import { lineChannel } from "../nodes/sibling-keys.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { Primitive, WrapCall } from "../quorum/primitive.ts";
 import { FREE_MS, LONGEST_VISIT_MS, SLACK_MS } from "./constants.ts";

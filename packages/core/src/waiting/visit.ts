@@ -1,6 +1,6 @@
+import { lineChannel } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import { addToDenial, parseVote, type Vote } from "../base/vote.ts";
-import { lineChannel } from "../nodes/sibling-keys.ts";
 
 /** What a command tells the line of waiters on a node. `lua/include/visit.lua` reads it. */
 export interface Visit {

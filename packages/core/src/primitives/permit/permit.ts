@@ -1,3 +1,4 @@
+import { permitBase, permitLine, permitName } from "../../base/key-names.ts";
 import type { Settings } from "../../base/settings.ts";
 import { addToDenial, type GrantedVote, parseVote, type Vote } from "../../base/vote.ts";
 import { PERMIT_ACQUIRE, PERMIT_RELEASE } from "../../lua/scripts.generated.ts";
@@ -7,12 +8,9 @@ import type { Primitive } from "../../quorum/primitive.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
 import { drawSample, listAll, postponeTaken } from "./permit-order.ts";
 
-/** What the resources of all permits begin with. Its hash tag keeps them in one slot of a Redis Cluster. */
-const permitBase = (name: string): string => (/^[^{]*\{[^}]+\}/.test(name) ? name : `{${name}}`);
-
 /** The resource of one permit. */
 export const permitResource = (name: string, permit: number): string =>
-  `${permitBase(name)}#${permit}`;
+  permitName(permitBase(name), permit);
 
 const readPermit = (resource: string): number =>
   Number(resource.slice(resource.lastIndexOf("#") + 1));
@@ -44,10 +42,10 @@ function anyOf(permits: Permits, order: readonly number[], isRetry = false): Pri
   const { resources, capacity, weight, settings } = permits;
   const [name] = resources as [string];
   const base = settings.keyPrefix + permitBase(name);
-  const keys = order.map((permit) => `${base}#${permit}`);
+  const keys = order.map((permit) => permitName(base, permit));
   const first = lockPermits(permits, order.slice(0, 1));
   // Calls do not wait behind those of a semaphore with the same name and fewer permits.
-  const queues = [`${base}#of${capacity}`];
+  const queues = [permitLine(base, capacity)];
   return {
     resources,
     capacity,

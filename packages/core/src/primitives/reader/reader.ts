@@ -1,3 +1,4 @@
+import { READERS_PREFIX, siblingKey, WAITING_PREFIX } from "../../base/key-names.ts";
 import type { RedisNode } from "../../base/redis-node.ts";
 import type { Settings } from "../../base/settings.ts";
 import {
@@ -8,11 +9,7 @@ import {
   READER_REPAIR,
 } from "../../lua/scripts.generated.ts";
 import type { Script } from "../../nodes/script.ts";
-import { siblingKey } from "../../nodes/sibling-keys.ts";
 import type { BuildCall, Primitive } from "../../quorum/primitive.ts";
-
-const READERS_PREFIX = "readers-1bd48:";
-const WAITING_PREFIX = "waiting-a5bc8:";
 
 /** The key of a lock, and that of its readers. */
 export const readerKeys = (node: RedisNode, key: string): readonly string[] => [
