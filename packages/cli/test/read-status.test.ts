@@ -1,9 +1,10 @@
 import { defineNode, type RedisNode, Redlock } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { Connection } from "../src/connection/connect.ts";
 import type { Link } from "../src/connection/link.ts";
 import { verdictText } from "../src/lock-status/describe-status.ts";
+import { followPermits } from "../src/lock-status/follow-permits.ts";
 import { listLocks } from "../src/lock-status/list-locks.ts";
 import { readStatus } from "../src/lock-status/read-status.ts";
 
@@ -38,6 +39,26 @@ it("a lock is not called a semaphore if the servers fail after their first answe
   const connection = connectTo(node);
   connection.redlock.on("nodeFailed", () => {});
   expect(verdictText(await readStatus(connection, "job"))).toContain("too few servers answered");
+});
+
+it("watch finds the first permits at once, others at its next search, and from then on at once", async () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const server = memoryNode();
+  const connection = connectTo(server);
+  const searchPermits = followPermits();
+  const look = async () => (await searchPermits(connection, "api")).map(({ resource }) => resource);
+  const hold = (permit: number) =>
+    server.execute(["SET", `lock:{api}#${permit}`, "token", "PX", "600000"]);
+
+  expect(await look()).toEqual([]);
+  hold(19);
+  hold(50);
+  expect(await look()).toEqual(["{api}#19"]);
+  vi.advanceTimersByTime(30_000);
+  expect(await look()).toEqual(["{api}#19", "{api}#50"]);
+  hold(99);
+  expect(await look()).toEqual(["{api}#19", "{api}#50", "{api}#99"]);
 });
 
 it("list does not wait again for a server that has not answered its search", async () => {

@@ -1,6 +1,7 @@
 import { ReadWriteLock, Semaphore } from "@redlatch/core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { verdictText } from "../src/lock-status/describe-status.ts";
+import { countReads } from "./count-reads.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { startBrokenServer } from "./start-broken-server.ts";
 import { runRedlatch, startRedlatch } from "./start-redlatch.ts";
@@ -51,10 +52,12 @@ it("status does not take the time of an earlier holder for that of one without a
   });
 });
 
-it("status says that a lock is free", async () => {
+it("status says that a lock is free, after one search for permits", async () => {
+  const readsBefore = await countReads(locks.servers[0]!);
   const { said, closed } = status("open", "--expect", "free");
   expect(await closed).toEqual([0, null]);
   expect(said.stdout).toMatch(/^"open" is free\n/);
+  expect((await countReads(locks.servers[0]!)) - readsBefore).toBeLessThan(1_100);
 });
 
 it("status says who holds which permit of a semaphore", async () => {

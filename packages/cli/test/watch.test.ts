@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { countReads } from "./count-reads.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { startRedlatch } from "./start-redlatch.ts";
 
@@ -8,7 +9,8 @@ beforeAll(async () => {
 });
 afterAll(() => locks?.stop());
 
-it("watch prints a line for each change, and ends with 0 on a signal", async () => {
+it("watch prints a line for each change, searches the permits of each name once, and ends with 0 on a signal", async () => {
+  const startMs = performance.now();
   const text = startRedlatch(["watch", "job", "other"], locks.environment);
   const json = startRedlatch(["watch", "--json", "job"], locks.environment);
   await text.hears(/Z ("job" is free)\n/);
@@ -28,6 +30,9 @@ it("watch prints a line for each change, and ends with 0 on a signal", async () 
   expect(text.said.stdout.trim().split("\n")).toHaveLength(4);
   const states = json.said.stdout.trim().split("\n");
   expect(states.map((line) => JSON.parse(line).verdict)).toEqual(["free", "held", "free"]);
+  // On a busy machine, the next search may have been due.
+  const searches = 3 * Math.ceil((performance.now() - startMs) / 30_000);
+  expect(await countReads(locks.servers[0]!)).toBeLessThan((searches + 2) * 1_000);
 });
 
 it("watch prints a lock without a majority only if it stays like that", async () => {

@@ -4,7 +4,8 @@ import { type Connection, connect } from "../connection/connect.ts";
 import type { NodeOptions } from "../connection/find-addresses.ts";
 import { addNodeOptions } from "../connection/options.ts";
 import { statusJson, verdictText } from "../lock-status/describe-status.ts";
-import { readStatus } from "../lock-status/read-status.ts";
+import { followPermits } from "../lock-status/follow-permits.ts";
+import { addPermitWaiters, readHolders } from "../lock-status/read-status.ts";
 import { nonEmpty } from "../supervision/options.ts";
 import { jsonLine } from "../terminal/printable.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -17,7 +18,7 @@ const INTERVAL_MS = 1_000;
 
 const DESCRIPTION = `Print who holds locks, now and after each change, until Ctrl-C.
 
-Asks the servers once a second, so it can miss locks that are held briefly.`;
+Asks the servers once a second, so it can miss locks that are held briefly. If a semaphore has more than 20 permits, it can notice a holder up to 30 seconds late.`;
 
 const HELP = `
 Exit code:
@@ -72,8 +73,9 @@ async function watchOne(
   { stdout, interrupted }: Terminal,
 ): Promise<void> {
   let [seen, printed] = ["", ""];
+  const searchPermits = followPermits();
   while (!interrupted.aborted) {
-    const status = await readStatus(connection, resource);
+    const status = await readHolders(connection, resource, searchPermits);
     const { verdict, holder, permits = [], readers = [] } = status;
     const holders = [holder, ...permits.map((permit) => permit.holder), ...readers];
     const state =
@@ -83,7 +85,10 @@ async function watchOne(
     if (state !== printed && isLasting) {
       const time = new Date();
       const line = json
-        ? jsonLine({ time, ...statusJson(status, connection.settings) })
+        ? jsonLine({
+            time,
+            ...statusJson(await addPermitWaiters(connection, status), connection.settings),
+          })
         : `${time.toISOString()} ${verdictText(status)}\n`;
       stdout.write(line);
       printed = state;

@@ -36,31 +36,39 @@ const NO_KEY = -2;
 
 /** Asks all servers. Does not reject if they fail. */
 export async function readStatus(connection: Connection, resource: string): Promise<LockStatus> {
-  // Those who wait for a semaphore also wait for each of its permits.
-  const semaphore = parsePermitName(resource)?.base;
-  const [status, permitWaiters] = await Promise.all([
-    readHolders(connection, resource),
-    semaphore ? countPermitWaiters(connection, semaphore) : 0,
-  ]);
-  return { ...status, waiters: status.waiters + permitWaiters };
+  return addPermitWaiters(connection, await readHolders(connection, resource, findPermits));
 }
 
-async function readHolders(connection: Connection, resource: string): Promise<LockStatus> {
+/** Adds those who wait for a semaphore to its status, or to that of one of its permits. That takes a long search. */
+export async function addPermitWaiters(
+  connection: Connection,
+  status: LockStatus,
+): Promise<LockStatus> {
+  const { resource, permits, verdict } = status;
+  const semaphore = permits ? resource : parsePermitName(resource)?.base;
+  if (semaphore === undefined || verdict === "free") return status;
+  return { ...status, waiters: status.waiters + (await countPermitWaiters(connection, semaphore)) };
+}
+
+/**
+ * Like `readStatus`, without the waiters of a semaphore.
+ *
+ * @param searchPermits - Called if no lock has this name, because a semaphore may have it.
+ */
+export async function readHolders(
+  connection: Connection,
+  resource: string,
+  searchPermits: typeof findPermits,
+): Promise<LockStatus> {
   const askedMs = performance.now();
   const inspection = await connection.redlock.inspect(resource);
   if (inspection.verdict === "free") {
-    const [permits, permitWaiters] = await Promise.all([
-      findPermits(connection, resource),
-      countPermitWaiters(connection, resource),
-    ]);
-    const waiters = inspection.waiters + permitWaiters;
+    const permits = await searchPermits(connection, resource);
     const { verdict } =
       permits.find((permit) => permit.verdict === "held") ?? permits[0] ?? inspection;
     // Servers that have failed meanwhile leave every permit open, which does not make it a semaphore.
     if (verdict === "unreachable") return { ...inspection, verdict };
-    return permits.length > 0
-      ? { ...inspection, verdict, waiters, permits }
-      : { ...inspection, waiters };
+    return permits.length > 0 ? { ...inspection, verdict, permits } : inspection;
   }
   if (inspection.verdict !== "held") return inspection;
   if (inspection.holder?.token === READERS_TOKEN)
