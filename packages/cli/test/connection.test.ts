@@ -74,7 +74,7 @@ it("the key prefix and the restart guard come from the environment", () => {
   expect(readLockSettings({ REDLATCH_RESTART_GUARD: "1m" }).restartGuard).toEqual({
     maxTtlMs: 60_000,
   });
-  for (const text of ["30", "30s,fast", "durable", "30s,durable,x"]) {
+  for (const text of ["30", "0s", "30s,fast", "durable", "30s,durable,x"]) {
     const read = () => readLockSettings({ REDLATCH_RESTART_GUARD: text });
     expect(read).toThrow(`REDLATCH_RESTART_GUARD must be like 30s or 30s,durable, got "${text}"`);
   }

@@ -37,7 +37,7 @@ export class Fallback {
     this.#wasInDatabase = isRight;
     if (!isRight) throw this.#otherDatabase(denial);
     warnOnce(
-      `locks on ${this.#client.name} now share your client's connection, and waiting calls poll, because the server refuses another one (${describe(denial)}). Keep valid credentials in the client's options`,
+      `locks on ${this.#client.name} now share your client's connection, and waiting calls poll, because the server refuses another one (${describe(denial)}). Keep valid credentials in the client's URL or options`,
     );
     return reply;
   }

@@ -30,12 +30,16 @@ export function readLockSettings(environment: Environment): LockSettings {
   };
 }
 
+/** The shortest TTL of the library. */
+const SHORTEST_GUARD_MS = 10;
+
 function parseRestartGuard(text: string): RestartGuard {
   const [duration = "", ...rest] = text.toLowerCase().split(/[,;]/).map(unquote);
   try {
     const maxTtlMs = parseDuration(duration);
-    if (rest.length === 0) return { maxTtlMs };
-    if (rest.join() === "durable") return { maxTtlMs, durable: true };
+    const isLongEnough = maxTtlMs >= SHORTEST_GUARD_MS;
+    if (isLongEnough && rest.length === 0) return { maxTtlMs };
+    if (isLongEnough && rest.join() === "durable") return { maxTtlMs, durable: true };
   } catch {
     // The message below is clearer.
   }

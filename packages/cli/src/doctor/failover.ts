@@ -32,7 +32,7 @@ export async function checkFailover(server: Server): Promise<Problem | undefined
   const guard =
     info.get("cluster_enabled") === "1"
       ? ""
-      : " restartGuard prevents it only if the old master has died.";
+      : " The restart guard prevents it only if the old master has died.";
   return warning(
     `${fact}, ${risk}. To prevent that, set minReplicas to ${replicas} (--min-replicas ${replicas}) at this price: ${PRICE}.${guard} To accept the risk, add --skip failover`,
   );

@@ -43,5 +43,5 @@ export async function checkPersistence(server: Server): Promise<Problem | undefi
 
 const persistenceAdvice = ({ restartGuard }: LockSettings): string =>
   restartGuard
-    ? "set appendonly yes and appendfsync always, or remove durable from restartGuard"
-    : "use restartGuard, or set appendonly yes and appendfsync always";
+    ? "set appendonly yes and appendfsync always, or remove durable from REDLATCH_RESTART_GUARD and from restartGuard in programs"
+    : "use the restart guard (REDLATCH_RESTART_GUARD=30s, and restartGuard in programs), or set appendonly yes and appendfsync always";

@@ -1,10 +1,13 @@
+import { reword } from "./reword.ts";
+
 /**
  * Returns the cause of a node's failure. For "not connected" this is, for example, a refused connection or a wrong
  * password.
  */
 export function reasonText(cause: Error): string {
   const root = cause.cause instanceof Error ? cause.cause.message : "";
-  return withoutSecrets(cause.message.includes(root) ? cause.message : `${cause.message}: ${root}`);
+  const text = cause.message.includes(root) ? cause.message : `${cause.message}: ${root}`;
+  return reword(withoutSecrets(text));
 }
 
 /** Removes credentials from an error's message. A server that does not know AUTH or HELLO repeats their arguments. */

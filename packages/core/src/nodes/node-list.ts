@@ -99,7 +99,9 @@ export class NodeListCheck {
     const others = findConflict(nodes.map(listedName), this.#lists);
     if (!others && this.#answers >= quorumSize(nodes.length)) this.#verdict = {};
     if (!others || this.#verdict?.mismatch) return;
-    const message = `other clients use ${others.join(", ")} and can hold the same locks: all clients need the same nodes. If none uses those any more, delete ${NODE_LIST_PREFIX}${keyPrefix} there`;
+    const servers = others.join(", ");
+    const key = (nodes[0]?.keyPrefix ?? "") + NODE_LIST_PREFIX + keyPrefix;
+    const message = `other clients use ${servers}, or did so earlier. This client has another list of Redis servers, so both can hold the same lock: all clients need the same list. If they have it now, end this warning with the Redis command DEL "${key}" on ${servers}`;
     const error = new Error(message);
     this.#verdict = { mismatch: error };
     if (!events.isHeard("nodeListMismatch") && !printed.has(message)) {

@@ -17,13 +17,11 @@ import { Broadcast, needsEveryVote } from "./broadcast.ts";
  * keys, and a repair only sets keys that are free.
  */
 
-/** What the replies of `lua/nodes/examine.lua` mean. */
+/** What the replies of `lua/nodes/examine.lua` mean if the guard cannot work on a node. */
 const WRONG: Readonly<Record<string, string>> = {
   unknown:
     "needs a master that answers INFO in scripts (ACL +info). Redis Cloud, Redis Software, Azure and Upstash cannot",
   evicting: "needs maxmemory-policy noeviction",
-  other:
-    "differs from the one stored on this node: all clients need the same one. After a change, call trustNodes()",
   spread: "does not work on a Redis Cluster or behind twemproxy: use single masters",
 };
 
@@ -77,7 +75,8 @@ async function examine(
     const command = ["EVAL", NODES_EXAMINE.lua, "1", marker, ...guardArgs(settings), trust];
     const reply = await node.send(command as ["EVAL"], new CommandOptions(marker));
     const [first = "", rest = ""] = replyText(reply).split(" ");
-    if (first in WRONG) return refusedVote(node, first, rest);
+    if (first in WRONG) return refusedVote(node, first);
+    if (first === "other") return otherGuardVote(node, marker, rest);
     if (id !== undefined && id !== first) return refusedVote(node, "spread");
     const quarantinedMs = Number(rest);
     if (id === undefined && quarantinedMs === 0) return { node: node.name, outcome: "granted" };
@@ -88,8 +87,13 @@ async function examine(
   }
 }
 
-const refusedVote = ({ name }: RedisNode, what: string, marker = ""): Vote =>
-  failedVote(name, new Error(`restartGuard ${WRONG[what]}${marker && ` (found ${marker})`}`));
+const refusedVote = ({ name }: RedisNode, what: string): Vote =>
+  failedVote(name, new Error(`restartGuard ${WRONG[what]}`));
+
+function otherGuardVote({ name, keyPrefix = "" }: RedisNode, marker: string, found: string): Vote {
+  const why = `restartGuard differs from the one stored on this node: all clients need the same one. After a change, delete the key "${keyPrefix}${marker}" on each node, or call trustNodes() (found ${found})`;
+  return failedVote(name, new Error(why));
+}
 
 /** Asks every node whether it abstains from new locks. Resolves when all have voted. */
 export async function examineAll(
