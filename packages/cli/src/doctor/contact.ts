@@ -1,4 +1,5 @@
 import { performance } from "node:perf_hooks";
+import { askNode } from "../connection/ask-node.ts";
 import type { Problem } from "./finding.ts";
 import { error, warning } from "./finding.ts";
 import type { Server } from "./server.ts";
@@ -21,7 +22,7 @@ export async function checkLatency(server: Server): Promise<Problem | undefined>
     const tookMs = Math.round(performance.now() - startMs);
     if (tookMs <= LOCKS_WAIT_MS / 2) continue;
     return warning(
-      `took ${tookMs} ms to answer. Locks wait ${LOCKS_WAIT_MS} ms, unless you set nodeTimeoutMs`,
+      `took ${tookMs} ms to answer. Locks wait ${LOCKS_WAIT_MS} ms, or twice as long with a TTL of at least 20s. Use a closer server, or in a program raise nodeTimeoutMs`,
     );
   }
   return undefined;
@@ -38,8 +39,9 @@ async function isReplica(server: Server): Promise<boolean> {
   const info = await server.info().catch(() => undefined);
   const role = info?.get("role");
   if (role) return role === "slave";
-  // Without the permission for INFO, a write tells it.
-  const write = server.ask(["SET", server.key, "", "PX", "100", "NX"]);
+  // Without the permission for INFO, a write tells it. Later checks lock `server.key`, so that has to stay free.
+  const key = `${server.key}:write`;
+  const write = askNode(server.node, ["SET", key, "", "PX", "100", "NX"], key, FIRST_CONTACT_MS);
   return write.then(
     () => false,
     (reason) => /READONLY/.test(String(reason)),
