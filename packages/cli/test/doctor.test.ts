@@ -12,9 +12,9 @@ import {
 } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { PERMISSIONS } from "../src/connection/acl.ts";
 import { CHECK_NAMES } from "../src/doctor/examine.ts";
 import type { Finding } from "../src/doctor/finding.ts";
-import { PERMISSIONS } from "../src/doctor/permissions.ts";
 import { reportText } from "../src/doctor/report.ts";
 import { parseInfo } from "../src/doctor/server.ts";
 import { versionProblem } from "../src/doctor/settings.ts";
@@ -116,7 +116,9 @@ it("doctor finds servers on which the restart guard cannot work", async () => {
     { REDLATCH_RESTART_GUARD: "30s" },
   );
   expect(levels("restart-guard")).toEqual(["ok", "error"]);
-  expect(message("restart-guard")).toContain("REDLATCH_RESTART_GUARD needs maxmemory-policy noeviction");
+  expect(message("restart-guard")).toContain(
+    "REDLATCH_RESTART_GUARD needs maxmemory-policy noeviction",
+  );
   expect(exitCode).toBe(1);
 });
 

@@ -13,7 +13,10 @@ afterAll(() => locks?.stop());
 it("elect runs the command on one candidate, and on the next one when that ends", async () => {
   const elect = (owner: string) => {
     const command = ["sh", "-c", "echo term $REDLATCH_TERM; exec sleep 60"];
-    return startRedlatch(["elect", "job", "--owner", owner, "--", ...command], locks.environment);
+    return startRedlatch(
+      ["elect", "-v", "job", "--owner", owner, "--", ...command],
+      locks.environment,
+    );
   };
   const observer = startRedlatch(["elect", "job", "--observe", "--json"], locks.environment);
   await observer.hears(/("leader":null)/);
@@ -21,8 +24,10 @@ it("elect runs the command on one candidate, and on the next one when that ends"
   const firstTerm = Number(await first.hears(/term (\d+)/));
   const second = elect("second");
   await observer.hears(/("leader":"first")/);
+  await expect.poll(() => second.said.stderr).toBe('redlatch: waiting for "job"\n');
   first.child.kill("SIGTERM");
   expect(await first.closed).toEqual([143, null]);
+  expect(first.said.stderr).toMatch(/acquired "job".*\n.*elected for "job".*\n.*released "job"\n/);
   expect(Number(await second.hears(/term (\d+)/))).toBeGreaterThan(firstTerm);
   await observer.hears(/("leader":"second")/);
   for (const { child } of [second, observer]) child.kill("SIGINT");

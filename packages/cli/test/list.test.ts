@@ -2,6 +2,7 @@ import { ReadWriteLock, Redlock, Semaphore } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { callRedlatch } from "./call-redlatch.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { runRedlatch, startRedlatch } from "./start-redlatch.ts";
 
@@ -20,7 +21,12 @@ afterAll(() => locks?.stop());
 
 const list = (...args: string[]) =>
   runRedlatch(locks.environment["REDLATCH_NODES"]!, "list", ...args);
-const listJson = async (...args: string[]) => JSON.parse((await list("--json", ...args)).stdout);
+
+async function listJson(...args: string[]) {
+  const { ended, stdout } = callRedlatch(`list --json ${args.join(" ")}`, locks.environment);
+  await ended;
+  return JSON.parse(stdout());
+}
 
 it("list shows each kind of lock, merged over the servers", async () => {
   const left = expect.stringMatching(/^\d+m/);

@@ -1,8 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ReadWriteLock, Semaphore } from "@redlatch/core";
 import { pollUntil, processState, tcpProxy } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
+import { callRedlatch } from "./call-redlatch.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { refusingPort } from "./refusing-port.ts";
 import { startRedlatch } from "./start-redlatch.ts";
@@ -51,20 +53,59 @@ it("run passes the arguments, the fencing token and the exit code, is silent, an
   expect((await locks.redlock.inspect("job")).verdict).toBe("free");
 });
 
-it("run exits with 75 if the lock is held, silently unless it is asked who holds it", async () => {
+/** Calls `run` for a lock that it will not get. */
+const refuse = (options: string) => callRedlatch(`run ${options} -- true`, locks.environment).ended;
+
+it("run exits with 75 if the lock is held, and says who holds it only in a terminal", async () => {
   await locks.redlock.using("job", { owner: "somebody" }, async () => {
-    const silent = run("job", "--", "echo", "started");
-    const verbose = run("-v", "--held-exit-code", "0", "job", "--", "echo", "started");
+    const args = ["run", "job", "--", "echo", "started"];
+    const silent = startRedlatch(args, locks.environment);
+    const inTerminal = startRedlatch(args, locks.environment, { terminal: true });
     expect(await silent.closed).toEqual([75, null]);
     expect(silent.said).toEqual({ stdout: "", stderr: "" });
-    expect(await verbose.closed).toEqual([0, null]);
-    expect(verbose.said.stderr).toMatch(/^redlatch: skipped: "job" is held by somebody for .*s\n$/);
+    expect(await inTerminal.closed).toEqual([75, null]);
+    expect(inTerminal.said.stdout).toMatch(
+      /^redlatch: skipped: "job" is held by somebody for .*s\r\n$/,
+    );
   });
 });
 
-it("run waits for the lock as long as it is told to, and stops waiting on SIGTERM", async () => {
+it("run says who holds the lock after it has waited, but with --held-exit-code 0 only if it is verbose", async () => {
+  await locks.redlock.using("job", { owner: "somebody" }, async () => {
+    const options = ["-w 1s", "-w 1s --held-exit-code 0", "-v --held-exit-code 0"];
+    const results = await Promise.all(options.map((each) => refuse(`${each} job`)));
+    expect(results).toEqual([
+      {
+        code: 75,
+        text: expect.stringMatching(/^redlatch: skipped after 1s: "job" is held by somebody .*\n$/),
+      },
+      { code: 0, text: "" },
+      {
+        code: 0,
+        text: expect.stringMatching(/^redlatch: skipped: "job" is held by somebody .*\n$/),
+      },
+    ]);
+  });
+});
+
+it("run names the holders of permits and read locks, and a key that never expires", async () => {
+  const semaphore = new Semaphore(locks.redlock, "api", 4);
+  for (const owner of ["a", "b", "c", "d"]) await semaphore.acquire({ owner, ttlMs: 60_000 });
+  await new ReadWriteLock(locks.redlock, "data").read.acquire({ owner: "reader", ttlMs: 60_000 });
+  for (const server of locks.servers) await server.command("SET", "lock:endless", "data");
+  const results = await Promise.all(["-v --permits 4 api", "-v data", "-v endless"].map(refuse));
+  expect(results.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/: the permits of "api" are held by \w, \w, \w and 1 more\n$/),
+    'redlatch: skipped: "data" is held for reading by reader\n',
+    expect.stringMatching(
+      /: "endless" is taken by a key that never expires: .*redlatch release\n$/,
+    ),
+  ]);
+});
+
+it("run waits for the lock as long as it is told to, reports each step with -v, and stops waiting on SIGTERM", async () => {
   const lease = await locks.redlock.acquire("job", { autoExtend: true });
-  const patient = run("job", "--wait", "1m", "--", "echo", "started");
+  const patient = run("-v", "job", "--wait", "1m", "--", "echo", "started");
   const stopped = run("job", "--wait", "1m", "--", "echo", "started");
   await pollUntil("both wait", async () => (await locks.redlock.inspect("job")).waiters === 2, {
     timeoutMs: 30_000,
@@ -76,6 +117,12 @@ it("run waits for the lock as long as it is told to, and stops waiting on SIGTER
   await lease.release();
   expect(await patient.closed).toEqual([0, null]);
   expect(patient.said.stdout).toBe("started\n");
+  expect(patient.said.stderr.split("\n")).toEqual([
+    'redlatch: waiting for "job"',
+    expect.stringMatching(/^redlatch: acquired "job" after [\d.]+s$/),
+    'redlatch: released "job"',
+    "",
+  ]);
 });
 
 it("run kills a command that ignores SIGTERM before anybody else can have the lock", async () => {
@@ -140,8 +187,8 @@ it("run ends what the command has left in the background before it releases the 
 
 it("run keeps the lock for --min-hold after a success, but not after a failure", async () => {
   const [good, bad] = [
-    run("--min-hold", "30s", "a", "--", "true"),
-    run("--min-hold", "30s", "b", "--", "false"),
+    run("-v", "--min-hold", "30s", "a", "--", "true"),
+    run("-v", "--min-hold", "30s", "b", "--", "false"),
   ];
   expect(await Promise.all([good.closed, bad.closed])).toEqual([
     [0, null],
@@ -149,6 +196,10 @@ it("run keeps the lock for --min-hold after a success, but not after a failure",
   ]);
   expect((await locks.redlock.inspect("a")).verdict).toBe("held");
   expect((await locks.redlock.inspect("b")).verdict).toBe("free");
+  expect(good.said.stderr).toMatch(
+    /released "a", but --min-hold keeps it taken for another \d+s\n$/,
+  );
+  expect(bad.said.stderr).toMatch(/released "b"\n$/);
 });
 
 it("run says in one line why a command was not started", async () => {

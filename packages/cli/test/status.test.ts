@@ -1,6 +1,7 @@
 import { ReadWriteLock, Semaphore } from "@redlatch/core";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { verdictText } from "../src/lock-status/describe-status.ts";
+import { callRedlatch } from "./call-redlatch.ts";
 import { countReads } from "./count-reads.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { startBrokenServer } from "./start-broken-server.ts";
@@ -92,9 +93,9 @@ it("status and watch count the waiters of a semaphore, whatever number of permit
       locks.environment,
     ),
   );
-  const nodes = locks.environment["REDLATCH_NODES"]!;
-  const print = async (...args: string[]) => (await runRedlatch(nodes, "status", ...args)).stdout;
-  await expect.poll(() => print("full", "--json")).toContain('"waiters":2');
+  const print = async (args: string) =>
+    (await callRedlatch(`status ${args}`, locks.environment).ended).text;
+  await expect.poll(() => print("full --json")).toContain('"waiters":2');
   const watch = startRedlatch(["watch", "--json", "full"], locks.environment);
   for (const text of await Promise.all([print("full"), print("{full}#1")]))
     expect(text).toContain("\n  2 waiting\n");

@@ -26,7 +26,7 @@ const DESCRIPTION = `Find out whether the Redis servers are fit for locks.
 Checks whether each server answers and is no replica, and then:
 ${CHECK_NAMES.join(", ")}.
 
-Sets only keys of a random name, and removes them. With REDLATCH_RESTART_GUARD, it also begins the quarantine of servers that have no guard yet.`;
+Sets only keys of a random name, and removes them. With REDLATCH_RESTART_GUARD, it also begins the quarantine of servers that are new or have restarted.`;
 
 const HELP = `
 Exit code:
@@ -60,11 +60,9 @@ export function doctorCommand(
 async function doctor(options: DoctorOptions, terminal: Terminal): Promise<number> {
   const { only = CHECK_NAMES, skip = [], strict = false, json } = options;
   const { stdout, interrupted } = terminal;
-  const connection = await connect(
-    options,
-    terminal,
-    readMinReplicas(options, terminal.environment),
-  );
+  const connection = await connect(options, terminal, {
+    minReplicas: readMinReplicas(options, terminal.environment),
+  });
   const interruption = new Promise<never>((_, reject) => {
     interrupted.addEventListener("abort", () => reject(interrupted.reason));
   });

@@ -1,5 +1,7 @@
 import { Election, isRedlockError, type Leader, type Leadership } from "@redlatch/core";
 import type { Command } from "commander";
+import { explainDenial } from "../acquisition/explain-denial.ts";
+import { reportProgress } from "../acquisition/report-progress.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
@@ -14,6 +16,7 @@ import {
 import { reportFailures } from "../supervision/report-failures.ts";
 import { runWhileHeld } from "../supervision/run-while-held.ts";
 import { jsonLine, printable } from "../terminal/printable.ts";
+import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 interface ElectOptions extends SupervisionOptions {
@@ -32,8 +35,9 @@ The command's children end with it. Start a daemon with setsid -f, so that it li
 const HELP = `
 Exit code:
   that of the command, or 128 + the signal that ended it
+  1    any other error, such as a missing permission
   64   wrong usage
-  69   too few servers answered at the start
+  69   too few servers answered at the start, or they deny elections
   70   another process may lead now: the command was stopped
   126, 127  the command cannot be executed, or was not found
 
@@ -75,20 +79,20 @@ async function elect(
   terminal: Terminal,
 ): Promise<number> {
   const settings = resolveCommand(options, words, terminal);
-  const connection = await connect(
-    options,
-    terminal,
-    readMinReplicas(options, terminal.environment),
-  );
+  const connection = await connect(options, terminal, {
+    minReplicas: readMinReplicas(options, terminal.environment),
+  });
   const { redlock, close } = connection;
   const followDeadline = trackDeadline(redlock, options.ttl);
-  if (options.verbose) reportFailures(redlock, terminal);
+  if (options.verbose) {
+    reportFailures(redlock, terminal);
+    reportProgress(redlock, name, terminal);
+  }
   // Stays if the lease ended before the command could start.
   let exitCode: number = EXIT_CODES.lost;
   const lead = async (leadership: Leadership): Promise<void> => {
     const { term, signal } = leadership;
-    if (options.verbose)
-      terminal.stderr.write(`redlatch: elected for "${printable(name)}", term ${term}\n`);
+    if (options.verbose) say(terminal, `elected for "${name}", term ${term}`);
     const watch = (stop: (leftMs: number) => void) => onAbort(signal, () => stop(settings.graceMs));
     const lock = {
       name,
@@ -111,14 +115,14 @@ async function elect(
       // The rest of the lease, less the drift of clocks, is what the command has to end.
       renewDeadlineMs: options.ttl * VALID_PART - settings.graceMs,
     });
-    election.on("error", ({ error }) => {
-      terminal.stderr.write(`redlatch: ${printable(reasonText(error as Error))}\n`);
-    });
+    election.on("error", ({ error }) => say(terminal, reasonText(error as Error)));
     // Rejects if too few servers answer. `run` would wait for them.
     await election.leader();
     await election.run(lead, { once: true, signal: terminal.interrupted });
     terminal.interrupted.throwIfAborted();
     return exitCode;
+  } catch (error) {
+    throw explainDenial(error, "elections", connection);
   } finally {
     await close();
   }
@@ -134,7 +138,8 @@ function onAbort(signal: AbortSignal, listener: () => void): () => void {
 /** Prints who leads, now and after each change, until this process is told to stop. */
 async function observe(name: string, options: ElectOptions, terminal: Terminal): Promise<void> {
   const { stdout, interrupted } = terminal;
-  const { redlock, close } = await connect(options, terminal);
+  const connection = await connect(options, terminal);
+  const { redlock, close } = connection;
   try {
     const election = new Election(redlock, name);
     await election.leader();
@@ -142,6 +147,8 @@ async function observe(name: string, options: ElectOptions, terminal: Terminal):
       stdout.write(options.json ? leaderJson(leader) : `${leaderText(leader)}\n`);
     });
     await new Promise((_, reject) => onAbort(interrupted, () => reject(interrupted.reason)));
+  } catch (error) {
+    throw explainDenial(error, "elections", connection);
   } finally {
     await close();
   }

@@ -1,12 +1,8 @@
-import {
-  isRedlockError,
-  type Lease,
-  type NamedLock,
-  ReadWriteLock,
-  type Redlock,
-  Semaphore,
-} from "@redlatch/core";
+import type { Lease } from "@redlatch/core";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { describeHolders } from "../acquisition/describe-holders.ts";
+import { reportProgress } from "../acquisition/report-progress.ts";
+import { type LockOptions, useLock } from "../acquisition/use-lock.ts";
 import { formatDuration, parseDuration } from "../arguments/duration.ts";
 import { integer } from "../arguments/integer.ts";
 import { connect } from "../connection/connect.ts";
@@ -26,15 +22,12 @@ import {
 import { reportFailures } from "../supervision/report-failures.ts";
 import { lostError, runWhileHeld } from "../supervision/run-while-held.ts";
 import { watchLease } from "../supervision/watch-lease.ts";
-import { printable } from "../terminal/printable.ts";
+import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
-interface RunOptions extends SupervisionOptions {
-  readonly wait: number;
+interface RunOptions extends SupervisionOptions, LockOptions {
   readonly minHold: number;
   readonly heldExitCode: number;
-  readonly permits?: number;
-  readonly shared?: boolean;
   readonly maxTime?: number;
 }
 
@@ -51,8 +44,9 @@ The command's children end with it. Start a daemon with setsid -f, so that it li
 const HELP = `
 Exit code:
   that of the command, or 128 + the signal that ended it
+  1    any other error, such as a missing permission for fencing tokens
   64   wrong usage
-  69   too few servers answered: the command was not started
+  69   too few servers answered, or they are in quarantine: the command was not started
   70   the lock was lost while the command ran
   75   somebody else holds the lock (see --held-exit-code)
   124  the command was stopped at --max-time
@@ -60,7 +54,7 @@ Exit code:
 
 Variables for the command:
   REDLATCH_RESOURCE       the name of the lock
-  REDLATCH_FENCING_TOKEN  a number that grows with each holder, unless --shared
+  REDLATCH_FENCING_TOKEN  a number that grows with each holder, unless --shared or --no-fencing
   REDLATCH_PERMIT         with --permits: the name of the permit
 
 Examples:
@@ -81,7 +75,11 @@ export function runCommand(
     .usage(USAGE)
     .showHelpAfterError(`usage: redlatch run ${USAGE}`)
     .argument("<resource>", "the name of the lock", lockName)
-    .addOption(durationOption("-w, --wait <duration>", "how long to wait for the lock", "0s"))
+    .option(
+      "-w, --wait <duration>",
+      "how long to wait for the lock (default: 0s, but up to 2m for a quarantine of the restart guard)",
+      parseDuration,
+    )
     .addOption(
       durationOption(
         "--min-hold <duration>",
@@ -100,10 +98,11 @@ export function runCommand(
         "run beside other commands with --shared, but no others",
       ).conflicts("permits"),
     )
+    .option("--no-fencing", "take the lock without a fencing token, for servers that deny those")
     .option("--max-time <duration>", "stop the command after this time", maxTime)
     .option(
       "--held-exit-code <code>",
-      "if somebody else holds the lock",
+      "the exit code if somebody else holds the lock. With 0, only --verbose says who",
       integer(0, 255),
       EXIT_CODES.held,
     );
@@ -122,14 +121,14 @@ async function run(
 ): Promise<number> {
   const settings = { ...resolveCommand(options, words, terminal), maxTimeMs: options.maxTime };
   checkGuard("--min-hold", options.minHold, terminal);
-  const connection = await connect(
-    options,
-    terminal,
-    readMinReplicas(options, terminal.environment),
-  );
+  const connection = await connect(options, terminal, {
+    minReplicas: readMinReplicas(options, terminal.environment),
+    fencing: options.fencing && !options.shared,
+  });
   const { redlock, close } = connection;
   const followDeadline = trackDeadline(redlock, options.ttl);
   if (options.verbose) reportFailures(redlock, terminal);
+  const progress = options.verbose ? reportProgress(redlock, resource, terminal) : undefined;
   const work = async (lease: Lease): Promise<number> => {
     const startMs = performance.now();
     const watch = (stop: (leftMs: number) => void) => watchLease(lease, settings.graceMs, stop);
@@ -144,19 +143,20 @@ async function run(
     const variables = { REDLATCH_PERMIT: options.permits ? lease.resources[0] : undefined };
     const exitCode = await runWhileHeld(connection, lock, settings, terminal, variables);
     const minHoldMs = exitCode === 0 ? options.minHold : 0;
-    await coverMinHold(lease, minHoldMs - (performance.now() - startMs));
+    const restMs = minHoldMs - (performance.now() - startMs);
+    await coverMinHold(lease, restMs);
+    progress?.noteKept(restMs);
     if ((await lease.release({ minHoldMs })) !== "expired") return exitCode;
     throw lostError(lock, `was lost during the command, which ended with ${exitCode}`);
   };
   try {
-    const result = await useLock(
-      chooseLock(redlock, resource, options),
-      options,
-      terminal.interrupted,
-      work,
-    );
+    const result = await useLock(connection, resource, options, terminal, work);
     if (result !== undefined) return result;
-    if (options.verbose) terminal.stderr.write(await describeHolder(redlock, resource));
+    if (shouldExplainSkip(options, terminal)) {
+      const when = options.wait ? ` after ${formatDuration(options.wait)}` : "";
+      const holders = await describeHolders(connection, resource, options.permits);
+      say(terminal, `skipped${when}: ${holders}`);
+    }
     return options.heldExitCode;
   } finally {
     await close();
@@ -173,44 +173,13 @@ async function coverMinHold(lease: Lease, restMs: number): Promise<void> {
   await lease.extend(Math.floor(restMs)).catch(() => {});
 }
 
-function chooseLock(
-  redlock: Redlock,
-  resource: string,
-  { permits, shared }: RunOptions,
-): NamedLock {
-  if (permits) return new Semaphore(redlock, resource, permits);
-  // A writer is an ordinary holder that keeps new readers out while it waits.
-  return new ReadWriteLock(redlock, resource)[shared ? "read" : "write"];
-}
-
-/** Does the work under the lock. Resolves with undefined if somebody else holds it. */
-async function useLock(
-  lock: NamedLock,
-  { wait, ttl, owner }: RunOptions,
-  signal: AbortSignal,
-  work: (lease: Lease) => Promise<number>,
-): Promise<number | undefined> {
-  const options = { ttlMs: ttl, maxHoldMs: Infinity, fencing: true, owner, signal } as const;
-  if (wait === 0) {
-    // If several machines start at the same moment, one of them gets the lock.
-    const result = await lock.tryUsing(options, work);
-    return result.ran ? result.value : undefined;
-  }
-  try {
-    return await lock.using({ ...options, waitMs: wait }, work);
-  } catch (error) {
-    if (isRedlockError(error, "RESOURCE_HELD")) return undefined;
-    throw error;
-  }
-}
-
-async function describeHolder(redlock: Redlock, resource: string): Promise<string> {
-  const { holder } = await redlock.inspect(resource);
-  const by = holder?.owner ? ` by ${printable(holder.owner)}` : " by somebody else";
-  const left = holder?.remainingMs
-    ? ` for at least another ${formatDuration(holder.remainingMs)}`
-    : "";
-  return `redlatch: skipped: "${printable(resource)}" is held${by}${left}\n`;
+/** Whether a person waits for the result. Scheduled jobs are skipped all the time, and cron mails every line. */
+function shouldExplainSkip(
+  { verbose, wait, heldExitCode }: RunOptions,
+  { stderr }: Terminal,
+): boolean {
+  if (verbose) return true;
+  return heldExitCode !== 0 && (Boolean(wait) || stderr.isTTY === true);
 }
 
 function maxTime(text: string): number {

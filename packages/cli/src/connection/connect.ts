@@ -20,18 +20,25 @@ export interface Connection {
   close(): Promise<void>;
 }
 
+/** How a command takes its locks. */
+interface LockingOptions {
+  /** How many replicas of each server have to acknowledge a lock. */
+  readonly minReplicas?: number;
+  /** Whether locks get fencing tokens, which can prolong a quarantine. */
+  readonly fencing?: boolean;
+}
+
 /**
  * Connects to the servers that the options or the environment name. Resolves when a majority has answered, or when that
  * is not possible within five seconds: the first command of the Redlock then says which servers fail, and why.
  *
- * @param minReplicas - How many replicas of each server have to acknowledge a lock.
  * @throws UsageError if the addresses or settings are wrong.
  * @throws Interruption if this process was told to stop.
  */
 export async function connect(
   options: NodeOptions,
   { environment, interrupted, stderr }: Pick<Terminal, "environment" | "stderr" | "interrupted">,
-  minReplicas = 0,
+  { minReplicas = 0, fencing = false }: LockingOptions = {},
 ): Promise<Connection> {
   const { addresses, source } = findAddresses(options, environment);
   // That is what a missing secret leaves.
@@ -49,7 +56,7 @@ export async function connect(
   };
   try {
     const nodes = links.map(({ node }) => node);
-    const redlock = createRedlock(nodes, settings);
+    const redlock = createRedlock(nodes, settings, fencing);
     await firstContact(links, settings, interrupted);
     interrupted.throwIfAborted();
     const close = (): Promise<void> => redlock.close().finally(disconnect);
@@ -60,11 +67,15 @@ export async function connect(
   }
 }
 
-function createRedlock(nodes: readonly RedisNode[], settings: LockSettings): Redlock {
+function createRedlock(
+  nodes: readonly RedisNode[],
+  settings: LockSettings,
+  fencing: boolean,
+): Redlock {
   try {
     // The default TTL would be refused under a shorter restart guard.
     const ttlMs = settings.restartGuard?.maxTtlMs;
-    const redlock = new Redlock(nodes, { ...settings, ttlMs });
+    const redlock = new Redlock(nodes, { ...settings, ttlMs, fencing });
     // Otherwise the core prints warnings. Commands say themselves which servers fail, and if a lock is lost.
     redlock.on("error", () => {});
     return redlock;

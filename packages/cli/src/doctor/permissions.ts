@@ -1,19 +1,10 @@
 import { Redlock, type RedlockOptions } from "@redlatch/core";
 import { formatDuration } from "../arguments/duration.ts";
+import { type Feature, isDenial, listPermissions } from "../connection/acl.ts";
 import { reasonText } from "../errors/reason.ts";
-import { DEFAULT_KEY_PREFIX, FENCE_PREFIX, MARKER_PREFIX, siblingKey } from "../key-names.ts";
+import { FENCE_PREFIX, siblingKey } from "../key-names.ts";
 import { error, type Problem, warning } from "./finding.ts";
 import type { Server } from "./server.ts";
-
-/** The permissions that an ACL user needs, for the rows of the table in docs/operations.md. */
-export const PERMISSIONS: Readonly<
-  Record<"locks" | "wakeUps" | "fencing" | "restartGuard", string>
-> = {
-  locks: "+evalsha +eval +get +set +del +pttl +pexpire +select ~lock:*",
-  wakeUps: "+publish +subscribe +unsubscribe &lock:*",
-  fencing: `+time ~${FENCE_PREFIX}*`,
-  restartGuard: `+info +time ~${MARKER_PREFIX}*`,
-};
 
 const TTL_MS = 4_000;
 const OPTIONS = {
@@ -38,7 +29,8 @@ export async function checkFencing(server: Server): Promise<Problem | undefined>
   // It would live for a day.
   await server.ask(["DEL", siblingKey(server.node, FENCE_PREFIX, server.key)]).catch(() => {});
   if (reason === undefined) return undefined;
-  const text = "grants no fencing tokens, which redlatch run and elections need";
+  const text =
+    "grants no fencing tokens, which elections need, and redlatch run unless it has --no-fencing";
   return warning(`${text}: ${reason}${advice(server, reason, "fencing")}`);
 }
 
@@ -108,8 +100,8 @@ function createRedlock({ node, settings }: Server, options: RedlockOptions): Red
 }
 
 /** Names the missing permissions, if the server has refused a command for that reason. */
-function advice({ settings, link }: Server, reason: string, row: keyof typeof PERMISSIONS): string {
-  if (!/NOPERM|ACL|user executing the script/.test(reason)) return "";
-  const permissions = PERMISSIONS[row].replace(DEFAULT_KEY_PREFIX, settings.keyPrefix);
+function advice({ settings, link }: Server, reason: string, feature: Feature): string {
+  if (!isDenial(reason)) return "";
+  const permissions = listPermissions(feature, settings);
   return `. The ACL user needs ${permissions}${link.minReplicas > 0 ? " +wait" : ""}`;
 }

@@ -54,7 +54,10 @@ export function addSupervisionOptions(command: Command, ttl: string): Command {
     )
     .addOption(owner)
     .option("--foreground", "let the command use the terminal (default: if the input is one)")
-    .option("-v, --verbose", "say what happens");
+    .option(
+      "-v, --verbose",
+      "say when the lock is waited for, acquired and released, and which servers fail",
+    );
   return addNodeOptions(addReplicaOption(command));
 }
 

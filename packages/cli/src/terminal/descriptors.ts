@@ -1,4 +1,5 @@
 import { createWriteStream, lstatSync, readdirSync, readlinkSync } from "node:fs";
+import { isatty } from "node:tty";
 import { unlessGone } from "../supervision/unless-gone.ts";
 
 /**
@@ -8,7 +9,7 @@ import { unlessGone } from "../supervision/unless-gone.ts";
 export function shareOutputs(): void {
   for (const [name, fd] of Object.entries({ stdout: 1, stderr: 2 }))
     Object.defineProperty(process, name, {
-      value: createWriteStream("", { fd, autoClose: false }),
+      value: Object.assign(createWriteStream("", { fd, autoClose: false }), { isTTY: isatty(fd) }),
     });
 }
 

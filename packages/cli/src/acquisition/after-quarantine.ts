@@ -1,0 +1,51 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { isRedlockError, type NodeInspection, type Redlock } from "@redlatch/core";
+import { formatDuration } from "../arguments/duration.ts";
+import { say } from "../terminal/say.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+
+const LONGEST_SLEEP_MS = 120_000;
+/** The clocks of the servers may be a little slower than ours. */
+const MARGIN_MS = 250;
+
+/**
+ * Calls `tryLock`, and once more after the quarantines of the restart guard, if they have prevented a majority and end
+ * soon. A quarantine begins at the first request after a restart. Without the second try, a job whose servers are
+ * otherwise idle would miss its next run after every restart.
+ */
+export async function retryAfterQuarantine<Value>(
+  redlock: Redlock,
+  resource: string,
+  terminal: Terminal,
+  tryLock: () => Promise<Value>,
+): Promise<Value> {
+  try {
+    return await tryLock();
+  } catch (error) {
+    if (!namesQuarantine(error)) throw error;
+    // The error lacks the votes of the slower servers.
+    const { nodes } = await redlock.inspect(resource);
+    const leftMs = timeUntilMajorityMs(nodes);
+    if (leftMs > LONGEST_SLEEP_MS) throw error;
+    const reason = "servers are in the quarantine of the restart guard";
+    say(terminal, `${reason}: trying "${resource}" again in ${formatDuration(leftMs)}`);
+    await sleep(leftMs + MARGIN_MS, undefined, { signal: terminal.interrupted }).catch(() => {});
+    terminal.interrupted.throwIfAborted();
+    return tryLock();
+  }
+}
+
+const namesQuarantine = (error: unknown): boolean =>
+  isRedlockError(error, "QUORUM_UNREACHABLE") &&
+  error.votes.some((vote) => vote.outcome === "failed" && vote.quarantinedMs !== undefined);
+
+/** How long it takes until a majority can vote. Infinity if too many servers fail for other reasons. */
+function timeUntilMajorityMs(nodes: readonly NodeInspection[]): number {
+  const timesMs = nodes.map(timeUntilVoteMs).sort((first, second) => first - second);
+  return timesMs[Math.floor(nodes.length / 2)] as number;
+}
+
+function timeUntilVoteMs(node: NodeInspection): number {
+  if (node.state === "failed") return Infinity;
+  return node.state === "free" ? 0 : (node.quarantinedMs ?? 0);
+}

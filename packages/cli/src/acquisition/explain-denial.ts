@@ -1,0 +1,57 @@
+import { isRedlockError } from "@redlatch/core";
+import { type Feature, isDenial, listPermissions } from "../connection/acl.ts";
+import type { Connection } from "../connection/connect.ts";
+import { EXIT_CODES } from "../errors/exit-codes.ts";
+import { ExitError } from "../errors/exit-error.ts";
+
+/** What a command asks the servers for. */
+export type LockKind = Extract<Feature, "locks" | "fencing" | "readLocks" | "elections">;
+
+const KIND_NAMES: Readonly<Record<LockKind, string>> = {
+  locks: "locks",
+  fencing: "locks with fencing tokens",
+  readLocks: "read locks",
+  elections: "elections",
+};
+
+/**
+ * If an error of the core says that the servers deny a lock for lack of permissions, returns one that names these.
+ * Returns any other error unchanged.
+ */
+export function explainDenial(error: unknown, kind: LockKind, connection: Connection): unknown {
+  const denial = findDenial(error, connection.nodes.length);
+  if (!denial) return error;
+  const { settings } = connection;
+  const permissions = listPermissions(kind, settings);
+  const guard = settings.restartGuard
+    ? `, and ${listPermissions("restartGuard", settings)} for the restart guard`
+    : "";
+  const sentences = [
+    `the servers deny ${KIND_NAMES[kind]} (${denial.reason})`,
+    `With an ACL, the user ${kind === "locks" ? "needs" : "also needs"} ${permissions}${guard}`,
+  ];
+  if (kind === "fencing") sentences.push("To run without a fencing token, add --no-fencing");
+  return new ExitError(denial.exitCode, sentences.join(". "));
+}
+
+interface Denial {
+  /** One of the servers, and what it has answered. */
+  readonly reason: string;
+  readonly exitCode: number;
+}
+
+function findDenial(error: unknown, servers: number): Denial | undefined {
+  // The core throws this for a feature that too many servers deny.
+  if (error instanceof TypeError && isDenial(error.message))
+    return { reason: error.message.replace(/^.*? is not supported on /, ""), exitCode: 1 };
+  if (!isRedlockError(error, "QUORUM_UNREACHABLE")) return undefined;
+  const reasons = error.votes.flatMap((vote) =>
+    vote.outcome === "failed" && isDenial(vote.cause.message)
+      ? `${vote.node}: ${vote.cause.message}`
+      : [],
+  );
+  // Otherwise the other servers could have granted the lock, and the error says why they have not.
+  const preventsMajority = reasons.length >= servers / 2;
+  if (!preventsMajority) return undefined;
+  return { reason: reasons[0] as string, exitCode: EXIT_CODES.noQuorum };
+}
