@@ -7,8 +7,8 @@ interface Recipe {
   everyNight(redlock: Redlock, job: () => Promise<void>): Promise<void>;
 }
 
-/** How long the recipe keeps its lock. */
-const MIN_HOLD_MS = 30_000;
+/** After this time, the `minHoldMs` of the recipe is over. */
+const EXPIRED_MS = 31_000;
 
 let recipe: Recipe;
 let setup: TestSetup;
@@ -35,7 +35,7 @@ it("the recipe for a scheduled job with the restart guard runs it once, hours af
   const machines = [redlock, setup.redlock({ restartGuard: { maxTtlMs: 30_000 } })];
   await setup.run(Promise.all(machines.map((machine) => recipe.everyNight(machine, job))));
   expect(job).toHaveBeenCalledOnce();
-  await setup.clock.advance(MIN_HOLD_MS);
+  await setup.clock.advance(EXPIRED_MS);
 });
 
 it("the recipe for a scheduled job with the restart guard does not repeat a job that fails at another lock", async () => {
@@ -45,7 +45,7 @@ it("the recipe for a scheduled job with the restart guard does not repeat a job 
   const job = vi.fn(() => Promise.reject(error));
   expect(await setup.failure(recipe.everyNight(redlock, job))).toBe(error);
   expect(job).toHaveBeenCalledOnce();
-  await setup.clock.advance(MIN_HOLD_MS);
+  await setup.clock.advance(EXPIRED_MS);
 });
 
 it("inspect begins the quarantine, so a rolling restart with it leaves no node that abstains", async () => {
