@@ -12,7 +12,6 @@ import { checkNodesArgument } from "./connection/options.ts";
 import { EXIT_CODES } from "./errors/exit-codes.ts";
 import { ExitError } from "./errors/exit-error.ts";
 import { withoutSecrets } from "./errors/reason.ts";
-import { reword } from "./errors/reword.ts";
 import { UsageError } from "./errors/usage-error.ts";
 import { printable } from "./terminal/printable.ts";
 import { Interruption, type Terminal } from "./terminal/terminal.ts";
@@ -84,7 +83,7 @@ function reportError(
     if (error.signal !== "SIGPIPE") terminal.stderr.write(`${error.message}\n`);
     return error.exitCode;
   }
-  terminal.stderr.write(`error: ${printable(reword(withoutSecrets(describeError(error))))}\n`);
+  terminal.stderr.write(`error: ${printable(withoutSecrets(describeError(error)))}\n`);
   if (error instanceof ExitError) return error.exitCode;
   if (error instanceof UsageError) return exitCodes.usage;
   return isRedlockError(error, "QUORUM_UNREACHABLE") ? exitCodes.noQuorum : 1;

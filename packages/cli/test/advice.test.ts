@@ -72,14 +72,7 @@ it.concurrent("run does not blame the permissions if only a minority denies fenc
   const { code, text } = await call("run job -- true", nodes);
   test.expect(code).toBe(69);
   test.expect(text).toMatch(/^error: no quorum .*NOPERM.*WRONGTYPE/);
-  test.expect(text).toContain("choose another name, or another REDLATCH_KEY_PREFIX");
-});
-
-it.concurrent("a timeout names --ttl, and not the option of the library", async (test) => {
-  const [server] = await start(test, 1);
-  await server.hang();
-  const { text } = await call("run --ttl 1s job -- true", server.url);
-  test.expect(text).toContain("no answer within 500 ms, half of --ttl");
+  test.expect(text).toContain("choose another name or key prefix");
 });
 
 it.concurrent("after a move from one server to three, the warning names a Redis command that ends it", async (test) => {

@@ -116,9 +116,7 @@ it("doctor finds servers on which the restart guard cannot work", async () => {
     { REDLATCH_RESTART_GUARD: "30s" },
   );
   expect(levels("restart-guard")).toEqual(["ok", "error"]);
-  expect(message("restart-guard")).toContain(
-    "REDLATCH_RESTART_GUARD needs maxmemory-policy noeviction",
-  );
+  expect(message("restart-guard")).toContain("the restart guard needs maxmemory-policy noeviction");
   expect(exitCode).toBe(1);
 });
 

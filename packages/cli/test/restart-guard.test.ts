@@ -69,8 +69,7 @@ it.concurrent.for([
   const { call } = await start(test, guard);
   const { code, text } = await call(line);
   test.expect(code).toBe(69);
-  test.expect(text).toMatch(/^error: .*quarantined for another .*redlatch run --wait/);
-  test.expect(text).not.toMatch(/trustNodes|restartGuard/);
+  test.expect(text).toMatch(/^error: .*quarantined for another .*Wait, or in a program/);
 });
 
 it.concurrent("run does not sleep if a majority would be missing after the quarantine, too", async (test) => {
@@ -103,7 +102,7 @@ it.concurrent("after a change of the guard, the error names a key whose deletion
   await callRedlatch("status job", { ...environment, REDLATCH_RESTART_GUARD: "30s,durable" }).ended;
   const { code, text } = await call("run job -- true");
   test.expect(code).toBe(69);
-  test.expect(text).toMatch(/REDLATCH_RESTART_GUARD differs .*the stored one is 30s,durable/);
+  test.expect(text).toMatch(/the restart guard differs .* \(30000 ms, durable\)/);
   test.expect(text).not.toContain("trustNodes");
 
   const [, key = ""] = /delete the key "(.+?)"/.exec(text) ?? [];

@@ -1,13 +1,10 @@
-import { reword } from "./reword.ts";
-
 /**
  * Returns the cause of a node's failure. For "not connected" this is, for example, a refused connection or a wrong
  * password.
  */
 export function reasonText(cause: Error): string {
   const root = cause.cause instanceof Error ? cause.cause.message : "";
-  const text = cause.message.includes(root) ? cause.message : `${cause.message}: ${root}`;
-  return reword(withoutSecrets(text));
+  return withoutSecrets(cause.message.includes(root) ? cause.message : `${cause.message}: ${root}`);
 }
 
 /** Removes credentials from an error's message. A server that does not know AUTH or HELLO repeats their arguments. */

@@ -92,7 +92,7 @@ export const isSplitVote = ({ isAnswered, holder, rivalStays }: FailedAttempt): 
   isAnswered && !holder && !rivalStays;
 
 const createLateError = (durationMs: number, ttlMs: number): Error =>
-  new Error(`the answers took ${Math.ceil(durationMs)} ms, too long for a ttlMs of ${ttlMs}`);
+  new Error(`the answers took ${Math.ceil(durationMs)} ms, too long for a TTL of ${ttlMs} ms`);
 
 /** Whether a majority could have answered if no connection had been lost. */
 function lacksOnlyConnections(votes: readonly Vote[], nodes: number): boolean {

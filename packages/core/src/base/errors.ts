@@ -70,7 +70,7 @@ export class ResourceHeldError extends RedlockError {
       by || left
         ? "held"
         : votes?.some(isEndless)
-          ? "taken by a key that never expires: other data (choose another keyPrefix), or a lock without a TTL"
+          ? "taken by a key that never expires: other data (choose another name or key prefix), or a lock without a TTL"
           : votes?.some((vote) => vote.outcome === "denied" && vote.free)
             ? "kept for an earlier waiter"
             : "held, or its votes are split";

@@ -167,7 +167,7 @@ function toError(error: unknown): Error {
   const advice = /CROSSSLOT/.test(cause.message)
     ? 'on a Redis Cluster all resources of one lease need the same hash tag, e.g. "{cart:7}:items" and "{cart:7}:total"'
     : /^WRONGTYPE/.test(cause.message)
-      ? "data of the same name (choose another keyPrefix)"
+      ? "data of the same name (choose another name or key prefix)"
       : /^MOVED /.test(cause.message) &&
         "a Redis Cluster is one node: use ioredisNode(new Cluster([…])) or nodeRedisNode(createCluster({ … }))";
   return advice ? new Error(`${cause.message}: ${advice}`, { cause }) : cause;
@@ -184,7 +184,7 @@ function hideArguments(error: Error): void {
 
 /** The error of a node that gave no answer within a timeout. */
 export function timeoutError({ notReady }: RedisNode, limitMs: number, ttlMs?: number): Error {
-  const why = limitMs * 2 === ttlMs ? ", half of ttlMs" : "";
+  const why = limitMs * 2 === ttlMs ? ", half of the TTL" : "";
   return new Error(
     `no answer within ${Math.ceil(limitMs)} ms${why}${notReady ? `: ${notReady}` : ""}`,
   );

@@ -80,7 +80,7 @@ async function examine(
     if (id !== undefined && id !== first) return refusedVote(node, "spread");
     const quarantinedMs = Number(rest);
     if (id === undefined && quarantinedMs === 0) return { node: node.name, outcome: "granted" };
-    const why = `quarantined for another ${quarantinedMs} ms: it may have forgotten locks (a restart, lost data, or the first use of restartGuard). If no earlier lease is still valid, call trustNodes()`;
+    const why = `quarantined for another ${quarantinedMs} ms: it may have forgotten locks (a restart, lost data, or the first use of the restart guard). Wait, or in a program call trustNodes() if no earlier lease is still valid`;
     return { ...failedVote(node.name, new Error(why)), quarantinedMs } as Vote;
   } catch (error) {
     return failedVote(node.name, error);
@@ -88,10 +88,11 @@ async function examine(
 }
 
 const refusedVote = ({ name }: RedisNode, what: string): Vote =>
-  failedVote(name, new Error(`restartGuard ${WRONG[what]}`));
+  failedVote(name, new Error(`the restart guard ${WRONG[what]}`));
 
 function otherGuardVote({ name, keyPrefix = "" }: RedisNode, marker: string, found: string): Vote {
-  const why = `restartGuard differs from the one stored on this node: all clients need the same one. After a change, delete the key "${keyPrefix}${marker}" on each node, or call trustNodes() (found ${found})`;
+  const stored = `${Number.parseInt(found, 10)} ms${found.includes(`-${DURABLE}:`) ? ", durable" : ""}`;
+  const why = `the restart guard differs from the one stored on this node (${stored}): all clients need the same one. After a change, delete the key "${keyPrefix}${marker}" on each node, which starts a quarantine`;
   return failedVote(name, new Error(why));
 }
 

@@ -13,7 +13,7 @@ it.each([1, 3])(
     const redlock = setup.redlock({ keyPrefix: "" });
     const error = (await setup.failure(redlock.acquire("card", { waitMs: 1_000 }))) as Error;
     expect(error).toMatchObject({ code: "RESOURCE_HELD", remainingMs: undefined });
-    expect(error.message).toMatch(/^"card" is taken by a key that never expires: .*keyPrefix/);
+    expect(error.message).toMatch(/^"card" is taken by a key that never expires: .*key prefix/);
     expect(JSON.stringify(error)).toContain("denied");
     expect(JSON.stringify([error, error.message])).not.toContain(SECRET);
     expect(await setup.run(redlock.tryAcquire("card"))).toBeNull();
@@ -65,7 +65,7 @@ it("a hash under the name of a lock is told, and what to do about it", async () 
   );
   expect(error).toMatchObject({
     code: "QUORUM_UNREACHABLE",
-    message: expect.stringMatching(/WRONGTYPE.*choose another keyPrefix/),
+    message: expect.stringMatching(/WRONGTYPE.*choose another name or key prefix/),
   });
   setup.node(0).memory.execute(["DEL", "card"]);
 });

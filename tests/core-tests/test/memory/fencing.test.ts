@@ -304,7 +304,7 @@ describe("a token that nodes did not store at once", () => {
     const error = await setup.failure(fenced(setup).acquire("a", { waitMs: 0 }));
     expect(error).toMatchObject({
       code: "QUORUM_UNREACHABLE",
-      cause: { message: "the answers took 9900 ms, too long for a ttlMs of 10000" },
+      cause: { message: "the answers took 9900 ms, too long for a TTL of 10000 ms" },
     });
   });
 

@@ -314,13 +314,13 @@ it("a node gives a failed vote if clients have another restart guard, until trus
   await guarded(setup);
   const other = setup.redlock({ restartGuard: { maxTtlMs: 20_000 } });
   expect(await findCause(setup, other)).toMatch(
-    /^restartGuard differs from the one stored on this node: all clients need the same.*found 10000:/,
+    /^the restart guard differs from the one stored on this node \(10000 ms\): all clients need the same/,
   );
   const durable = setup.redlock({ restartGuard: { maxTtlMs: 10_000, durable: true } });
   expect(await findCause(setup, durable)).toMatch(/differs from the one/);
   await setup.run(other.trustNodes());
   expect(await isFree(setup, other)).toBe(true);
-  expect(await findCause(setup, setup.redlock(REFUSE_UNGUARDED))).toMatch(/found 20000:/);
+  expect(await findCause(setup, setup.redlock(REFUSE_UNGUARDED))).toMatch(/\(20000 ms\)/);
 });
 
 // That real servers give these answers is shown in test/real-servers.
@@ -343,7 +343,7 @@ it("a cluster that does not even run the restart guard's script gives a failed v
   const message = "CROSSSLOT Keys in request don't hash to the same slot";
   setup.node(0).fault = only("acquire", () => Promise.reject(new Error(message)));
   expect(await findCause(setup, setup.redlock(REFUSE_UNGUARDED))).toMatch(
-    /^restartGuard does not work on a Redis Cluster/,
+    /^the restart guard does not work on a Redis Cluster/,
   );
 });
 

@@ -35,13 +35,13 @@ it("the restart guard refuses a server whose ACL denies INFO, and says what to a
   await server.command("ACL", "SETUSER", "worker", "on", ">secret", ...rights);
   const node = createNode(`redis://worker:secret@127.0.0.1:${server.port}`);
   expect(await findCause(node)).toMatch(
-    /^restartGuard needs a master that answers INFO.*ACL \+info/,
+    /^the restart guard needs a master that answers INFO.*ACL \+info/,
   );
 });
 
 it.each([
-  ["allkeys-lru", /^restartGuard needs maxmemory-policy noeviction/],
-  ["volatile-ttl", /^restartGuard needs maxmemory-policy noeviction/],
+  ["allkeys-lru", /^the restart guard needs maxmemory-policy noeviction/],
+  ["volatile-ttl", /^the restart guard needs maxmemory-policy noeviction/],
   ["noeviction", /^quarantined for/],
 ])(
   "the restart guard checks what the server does when its memory is full: %s",
@@ -63,7 +63,7 @@ it("the restart guard refuses a Redis Cluster, even if lock and marker happen to
   onTestFinished(() => client.disconnect());
   for (const keyPrefix of ["lock:", "{lock}:"]) {
     expect(await findCause(ioredisNode(client), keyPrefix)).toMatch(
-      /^restartGuard does not work on a Redis Cluster/,
+      /^the restart guard does not work on a Redis Cluster/,
     );
   }
 });
@@ -75,5 +75,5 @@ it("the restart guard refuses a proxy that spreads keys over servers by a script
     const isMarker = command[3]?.startsWith("restart-guard:");
     return (nodes[isMarker ? 0 : 1] as RedisNode).send(command, options);
   });
-  expect(await findCause(proxy)).toMatch(/^restartGuard does not work on .* behind twemproxy/);
+  expect(await findCause(proxy)).toMatch(/^the restart guard does not work on .* behind twemproxy/);
 });
