@@ -32,7 +32,9 @@ it.concurrent("with the ACL of plain locks, each command names the permissions t
   for (const [line, exitCode, advice] of cases) {
     const { code, text } = await call(line, url);
     test.expect(code, line).toBe(exitCode);
-    test.expect(text, line).toMatch(/^error: the servers deny [\w ]+ \(127\.0\.0\.1:\d+: NOPERM /);
+    test
+      .expect(text, line)
+      .toMatch(/^error: the servers deny [\w ]+ \(.*127\.0\.0\.1:\d+: NOPERM /);
     test.expect(text, line).toContain(`the user also needs ${advice}`);
   }
   const guarded = { REDLATCH_NODES: url, REDLATCH_RESTART_GUARD: "30s" };

@@ -42,8 +42,8 @@ interface Denial {
 
 function findDenial(error: unknown, servers: number): Denial | undefined {
   // The core throws this for a feature that too many servers deny.
-  if (error instanceof TypeError && isDenial(error.message))
-    return { reason: error.message.replace(/^.*? is not supported on /, ""), exitCode: 1 };
+  if (error instanceof TypeError && error.cause instanceof Error && isDenial(error.cause.message))
+    return { reason: error.message, exitCode: 1 };
   if (!isRedlockError(error, "QUORUM_UNREACHABLE")) return undefined;
   const reasons = error.votes.flatMap((vote) =>
     vote.outcome === "failed" && isDenial(vote.cause.message)
