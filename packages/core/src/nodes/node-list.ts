@@ -101,7 +101,7 @@ export class NodeListCheck {
     if (!others || this.#verdict?.mismatch) return;
     const servers = others.join(", ");
     const key = (nodes[0]?.keyPrefix ?? "") + NODE_LIST_PREFIX + keyPrefix;
-    const message = `other clients use ${servers}, or did so earlier. This client has another list of Redis servers, so both can hold the same lock: all clients need the same list. If they have it now, end this warning with the Redis command DEL "${key}" on ${servers}`;
+    const message = `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so it can get a lock that they hold. Give all clients the same list. Then end this warning with the Redis command DEL "${key}" on ${servers}`;
     const error = new Error(message);
     this.#verdict = { mismatch: error };
     if (!events.isHeard("nodeListMismatch") && !printed.has(message)) {
