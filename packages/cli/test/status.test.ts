@@ -105,6 +105,17 @@ it("status and watch count the waiters of a semaphore, whatever number of permit
   await Promise.all([watch, ...waiters].map(({ closed }) => closed));
 });
 
+it("status counts a heavy waiter once, also for a free permit that it waits for", async () => {
+  const lease = await new Semaphore(locks.redlock, "heavy", 1).acquire({ ttlMs: 90_000 });
+  const waiter = new Semaphore(locks.redlock, "heavy", 3).acquire({ weight: 3, waitMs: 60_000 });
+  const count = async (name: string) =>
+    JSON.parse((await callRedlatch(`status --json ${name}`, locks.environment).ended).text).waiters;
+  await expect.poll(() => count("heavy")).toBe(1);
+  await expect.poll(() => count("{heavy}#2")).toBe(1);
+  await lease.release();
+  await (await waiter).release();
+});
+
 it("status says since when a lock is held that --min-hold keeps", async () => {
   const nodes = locks.environment["REDLATCH_NODES"]!;
   const beforeMs = Date.now();

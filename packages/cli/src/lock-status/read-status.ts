@@ -44,9 +44,9 @@ export async function addPermitWaiters(
   connection: Connection,
   status: LockStatus,
 ): Promise<LockStatus> {
-  const { resource, permits, verdict } = status;
+  const { resource, permits } = status;
   const semaphore = permits ? resource : parsePermitName(resource)?.base;
-  if (semaphore === undefined || verdict === "free") return status;
+  if (semaphore === undefined) return status;
   return { ...status, waiters: status.waiters + (await countPermitWaiters(connection, semaphore)) };
 }
 
