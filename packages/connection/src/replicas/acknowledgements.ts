@@ -86,7 +86,7 @@ export class Acknowledgements {
     const replicas = Number(wait.value);
     if (replicas >= minReplicas) return;
     throw notReplicated(
-      `${replicas} of ${minReplicas} replicas (minReplicas) have acknowledged within ${waitTimeoutMs} ms: they are down, cut off, or too slow for the node's timeout`,
+      `${replicas} of ${minReplicas} replicas (minReplicas) have acknowledged within ${waitTimeoutMs} ms: they are down, cut off, or too slow`,
     );
   }
 
