@@ -12,14 +12,18 @@ export function listPackages(checkout = root) {
     .filter((folder) => existsSync(join(folder, "package.json")));
 }
 
-/** Lists the modules that these packages export, such as `@redlatch/core` and `@redlatch/testing/simulator`. */
+/** A module that no manifest exports. Other packages of the workspace bundle it from its source. */
+const INTERNAL = "./internal";
+
+/** Lists the modules of these packages, such as `@redlatch/core` and `@redlatch/testing/simulator`. */
 export function listModules(checkout = root) {
   return listPackages(checkout).flatMap((folder) => {
     const manifest = readJson(join(folder, "package.json"));
-    return Object.keys(manifest.exports ?? {}).flatMap((subpath) => {
+    return [...Object.keys(manifest.exports ?? {}), INTERNAL].flatMap((subpath) => {
       const source = findSource(folder, subpath);
       const name = manifest.name + subpath.slice(".".length);
-      return source ? [{ name, source, isPrivate: manifest.private === true }] : [];
+      const isPrivate = manifest.private === true || subpath === INTERNAL;
+      return source ? [{ name, source, isPrivate }] : [];
     });
   });
 }

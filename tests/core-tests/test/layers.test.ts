@@ -9,6 +9,7 @@ const source = fileURLToPath(new URL("../../../packages/core/src", import.meta.u
 /** The parts of the core, from what users call down to what everything rests on. */
 const LAYERS = [
   "index.ts",
+  "internal.ts",
   "fencing",
   "election",
   "once",
@@ -61,6 +62,7 @@ it("there is no import cycle, not even of types", () => {
     for (const target of imports.get(file)!) visit(target, [...path, file]);
   }
   visit("index.ts", []);
+  visit("internal.ts", []);
   expect(cycles).toEqual([]);
   expect(seen).toEqual(new Set(files));
 });

@@ -1,5 +1,8 @@
 import type { RedisNode } from "@redlatch/core";
 
+/** A node has not answered in time. */
+export class NoAnswerError extends Error {}
+
 /** Returns a node's answer. Rejects after `limitMs`, with the cause if the node knows it. */
 export async function inTime<Value>(
   promise: Promise<Value>,
@@ -10,7 +13,7 @@ export async function inTime<Value>(
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
       const cause = node.notReady ? `: ${node.notReady}` : "";
-      reject(new Error(`no answer within ${limitMs} ms${cause}`));
+      reject(new NoAnswerError(`no answer within ${limitMs} ms${cause}`));
     }, limitMs);
   });
   try {

@@ -1,5 +1,6 @@
 import { type Inspection, ReadWriteLock, type Redlock } from "@redlatch/core";
 import type { Connection } from "../connection/connect.ts";
+import { NoAnswerError } from "../connection/in-time.ts";
 import { reasonText } from "../errors/reason.ts";
 import { isAuxiliaryKey, parsePermitName } from "../key-names.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
@@ -76,10 +77,9 @@ async function findNames(
         if (truncated || signal.aborted) break;
       }
     } catch (error) {
-      const reason = reasonText(error as Error);
-      failures.push({ node: link.node.name, reason });
+      failures.push({ node: link.node.name, reason: reasonText(error as Error) });
       // Otherwise every batch of inspections would wait for it.
-      if (reason.startsWith("no answer")) link.close();
+      if (error instanceof NoAnswerError) link.close();
     }
   });
   await Promise.all(scans);

@@ -1,6 +1,6 @@
 import { QuorumUnreachableError } from "../base/errors.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
-import { decideOrSplit, decideVerdict, majorityAnswer, quorumSize } from "../base/tally.ts";
+import { decideOrSplit, decideVerdict, majorityAnswer } from "../base/tally.ts";
 import { deadlineAfter, elapsedMs, remainingMs } from "../base/validity.ts";
 import { keyValue } from "../base/vote.ts";
 import { LeaseState } from "../lease/lease-state.ts";
@@ -80,12 +80,7 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptRes
     }
 
     // 5. Undo the attempt on all nodes that may have granted it.
-    const isRefused = round.tally.denied >= quorumSize(round.nodes);
-    const undo = claim.release({
-      isUndo: true,
-      refusal: isRefused && !claim.primitive.ignoresToken ? round : undefined,
-      wrap: plan.wrapUndo(),
-    });
+    const undo = claim.undo(round, plan.wrapUndo());
     return await explainFailure(call, plan.previous, {
       token,
       undo,

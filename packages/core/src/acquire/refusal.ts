@@ -7,9 +7,13 @@ import type { Call } from "./call.ts";
 import { type FailedAttempt, findBlockingVote } from "./failed-attempt.ts";
 
 /** The cause of the error of a call that only its own Redlock's keys have kept from the lock. */
-export const UNRELEASED_KEY: Error = new Error(
-  "the key of an earlier lease or attempt could not be released yet",
+const UNRELEASED_KEY = Object.assign(
+  new Error("the key of an earlier lease or attempt could not be released yet"),
+  { isOwnKey: true },
 );
+
+/** Whether that is the cause of an error, which may come from another copy of the package. */
+export const isRefusedByOwnKey = ({ cause }: Error): boolean => Object(cause).isOwnKey === true;
 
 /** The error of a call that ends with this attempt. */
 export function createRefusal(

@@ -46,6 +46,12 @@ export interface FailedVote {
   readonly node: string;
   readonly outcome: "failed";
   readonly cause: Error;
+  /**
+   * Why the node is silent. `timeout`: it has not answered in time. `skipped`: it was not asked, because its last
+   * commands have timed out or it has no keys. `cancelled`: a Worker no longer needed its answer. Absent if the node or
+   * its driver has answered with an error.
+   */
+  readonly reason?: "timeout" | "skipped" | "cancelled";
   /** With `restartGuard`, if the node may have forgotten locks: how long it abstains, in milliseconds. */
   readonly quarantinedMs?: number;
 }

@@ -2,7 +2,7 @@ import type { RedisNode } from "../base/redis-node.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { CommandOptions } from "./command-options.ts";
 import { getKnownScripts, type KnownScripts } from "./known-scripts.ts";
-import { CANCELLED, type NodeHealth } from "./node-health.ts";
+import type { NodeHealth } from "./node-health.ts";
 import type { ScriptForm } from "./script.ts";
 
 /** How long a command has to reach its node before it may be cancelled, in milliseconds. */
@@ -10,6 +10,9 @@ const DELIVERY_MS = 200;
 
 /** A command that is sent this long after its round began has waited for an earlier one. */
 const WAITED_MS = 10;
+
+/** Why a command was cancelled. */
+export const CANCELLED: Error = new Error("cancelled: its answer was no longer needed");
 
 /** Where a command goes, and for which round. */
 export interface CommandTarget {

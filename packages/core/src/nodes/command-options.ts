@@ -7,6 +7,7 @@ export class CommandOptions implements SendOptions {
   /** Called when a command is sent again, because the node did not know its script. */
   onResend: (() => void) | undefined;
   #controller: AbortController | undefined;
+  #reason: Error | undefined;
 
   constructor(key: string) {
     this.key = key;
@@ -15,6 +16,7 @@ export class CommandOptions implements SendOptions {
   /** Created on demand, because most drivers ignore it. */
   get signal(): AbortSignal {
     this.#controller ??= new AbortController();
+    if (this.#reason) this.#controller.abort(this.#reason);
     return this.#controller.signal;
   }
 
@@ -34,7 +36,7 @@ export class CommandOptions implements SendOptions {
 
   /** Aborts the signal, because nobody needs the reply any more. */
   abort(reason: Error = new Error("the answer is late")): void {
-    this.#controller ??= new AbortController();
-    this.#controller.abort(reason);
+    this.#reason ??= reason;
+    this.#controller?.abort(reason);
   }
 }

@@ -28,17 +28,18 @@ export function createNodeGroup(
   clock: Clock,
   events: Events,
 ): NodeGroup {
-  const surroundings = {
-    clock,
-    platform: detectPlatform(),
-    events,
-    warnings: createWarnings(clock),
-    background: new Background(clock),
-  };
+  const platform = detectPlatform();
+  const warnings = createWarnings(clock);
+  const background = new Background(clock);
+  // Spreading the surroundings into the group would take most of the time of this function.
   return {
-    ...surroundings,
+    clock,
+    platform,
+    events,
+    warnings,
+    background,
     nodes,
-    health: nodes.map(() => new NodeHealth(surroundings)),
+    health: nodes.map(() => new NodeHealth({ clock, platform, events, warnings, background })),
     identities: new ServerIdentities(nodes, clock),
     releasing: new Set(),
     isOrdered: nodes.filter(({ ordered }) => ordered).length >= quorumSize(nodes.length),

@@ -21,16 +21,6 @@ const REFUSING_MS = 60_000;
 /** A node that answers within this time after a failure is not worth a warning. */
 const PATIENCE_MS = 750;
 
-/** The cause of the `failed` vote of a node that was not asked. */
-export const SUSPECTED: Error = new Error("suspected: its last commands have timed out");
-
-/** The cause of the `failed` vote of a node whose command a Worker has cancelled. It says nothing about the node. */
-export const CANCELLED: Error = new Error("cancelled: its answer was no longer needed");
-
-/** Whether a cause is SUSPECTED or CANCELLED. It may come from another copy of the package, which has its own. */
-const isSkipped = ({ message }: Error): boolean =>
-  message === SUSPECTED.message || message === CANCELLED.message;
-
 /** Where the parts of one Redlock get the time and report to. */
 export interface Surroundings {
   readonly clock: Clock;
@@ -98,8 +88,10 @@ export class NodeHealth {
   recordVote(vote: Vote, sets = false): void {
     const untilMs = this.#failingUntilMs;
     if (vote.outcome === "failed") {
-      const { cause } = vote;
-      if (!isSkipped(cause) && !isCrossSlot(cause)) this.#recordFailure(vote, sets);
+      // These failures say nothing about the node.
+      if (vote.reason === "skipped" || vote.reason === "cancelled" || isCrossSlot(vote.cause))
+        return;
+      this.#recordFailure(vote, sets);
     } else if (
       untilMs !== undefined &&
       ((sets && vote.outcome === "granted") || untilMs <= this.#nowMs())

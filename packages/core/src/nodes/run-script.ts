@@ -66,14 +66,15 @@ export function readVote(node: RedisNode, reply: unknown, call?: ScriptCall): Vo
   }
 }
 
-const plainGrantedVotes = new WeakMap<RedisNode, Vote>();
+/** By the name of the node, because some programs create their nodes for each lock. */
+const plainGrantedVotes = new Map<string, Vote>();
 
 /** The usual vote. Each node has only one such object, because leases keep their votes in memory. */
 function plainGrantedVote(node: RedisNode): Vote {
-  const known = plainGrantedVotes.get(node);
+  const known = plainGrantedVotes.get(node.name);
   if (known) return known;
   const vote = Object.freeze(parseVote(node.name, "1", ""));
-  plainGrantedVotes.set(node, vote);
+  plainGrantedVotes.set(node.name, vote);
   return vote;
 }
 
@@ -139,6 +140,19 @@ export const failedVote = (node: string, error: unknown): FailedVote => ({
   outcome: "failed",
   cause: toError(error),
 });
+
+/** The vote of a node that gave no answer at all. */
+export const silentVote = (
+  node: string,
+  reason: NonNullable<FailedVote["reason"]>,
+  cause: Error,
+): FailedVote => ({ node, outcome: "failed", cause, reason });
+
+const SUSPECTED = new Error("suspected: its last commands have timed out");
+
+/** The vote of a node that was not asked. */
+export const skippedVote = ({ name }: RedisNode): FailedVote =>
+  silentVote(name, "skipped", SUSPECTED);
 
 /** Converts a reply to a string. Drivers return strings, numbers or bytes. */
 export function replyText(reply: unknown): string {

@@ -1,4 +1,4 @@
-import { UNRELEASED_KEY } from "../acquire/refusal.ts";
+import { isRefusedByOwnKey } from "../acquire/refusal.ts";
 import {
   isRedlockError,
   QuorumUnreachableError,
@@ -63,9 +63,8 @@ async function waitForResultOrLease(
     });
   } catch (error) {
     if (!isRefusal(call, error)) throw error;
-    // The attempt may have been that of a call in another copy of the package, which has its own constant.
-    const isOwnKey = (error.cause as Error | undefined)?.message === UNRELEASED_KEY.message;
-    if ((isOwnKey || error.code === "RESOURCE_HELD") && expectsResult(call)) return undefined;
+    const isTaken = error.code === "RESOURCE_HELD" || isRefusedByOwnKey(error);
+    if (isTaken && expectsResult(call)) return undefined;
     throw error;
   }
 }

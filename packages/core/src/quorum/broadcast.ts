@@ -2,11 +2,17 @@ import type { RedisNode } from "../base/redis-node.ts";
 import { type Settings, voteTimeoutMs } from "../base/settings.ts";
 import { findChoice, isComplete, lossReason, majorityAnswer, type Tally } from "../base/tally.ts";
 import { receivedVotes, type Vote, type VotesByNode } from "../base/vote.ts";
-import { CancellableCommand } from "../nodes/cancellable-command.ts";
+import { CANCELLED, CancellableCommand } from "../nodes/cancellable-command.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
-import { CANCELLED, type NodeHealth } from "../nodes/node-health.ts";
-import { failedVote, type OnVote, requestVote, timeoutError } from "../nodes/run-script.ts";
+import type { NodeHealth } from "../nodes/node-health.ts";
+import {
+  failedVote,
+  type OnVote,
+  requestVote,
+  silentVote,
+  timeoutError,
+} from "../nodes/run-script.ts";
 import type { ScriptCall } from "../nodes/script.ts";
 import { afterTimeout, WATCH_STEP_MS } from "../runtime/clock.ts";
 
@@ -31,6 +37,8 @@ export interface BroadcastRequest {
   readonly settings: Settings;
   /** A timeout for all nodes, in milliseconds, if it is shorter than theirs. */
   readonly leftMs?: number | undefined;
+  /** With an endless `nodeTimeoutMs`: whether slow nodes get all of `leftMs` even if the others split the vote. */
+  readonly isPatient?: boolean | undefined;
   /** How much longer a node may take if its connection is being opened, in milliseconds. At most its timeout. */
   readonly connectMs?: number | undefined;
   /** Called with each vote before it is counted, also with late ones. */
@@ -113,7 +121,7 @@ export class Broadcast {
       if (value !== undefined) callback(value);
       return value === undefined;
     };
-    if (isOpen()) this.#undecided = this.#undecided.concat(isOpen);
+    if (isOpen()) this.#undecided = [...this.#undecided, isOpen];
   }
 
   /** Resolves when this node has voted, at its timeout at the latest. */
@@ -181,8 +189,8 @@ export class Broadcast {
   /** Counts nodes that have not answered within their timeout as failed. */
   #expire(limitMs: number): void {
     const { nodes, health, clock, background } = this.#nodeGroup;
-    const { settings, leftMs = settings.ttlMs } = this.#request;
-    const isDecided = lossReason(this.#tally);
+    const { settings, leftMs = settings.ttlMs, isPatient } = this.#request;
+    const isDecided = isPatient ? isDecidedByMajority(this.#tally) : lossReason(this.#tally);
     if (
       settings.nodeTimeoutMs === Infinity &&
       !isDecided &&
@@ -199,7 +207,7 @@ export class Broadcast {
       command?.noteTimeout();
       if (!command?.isCancelled) health[index]?.recordTimeout();
       const error = timeoutError(node, limitMs, this.#request.settings.ttlMs);
-      this.#count(failedVote(node.name, error), index, false);
+      this.#count(silentVote(node.name, "timeout", error), index, false);
       command?.abort();
     });
     // Drivers that can cancel a command may do so now.
@@ -211,7 +219,7 @@ export class Broadcast {
     const command = this.#commands?.[index];
     // A driver may report a cancellation with an error of its own, or not at all.
     const isCancelled = command?.isCancelled && received.outcome === "failed";
-    const vote = isCancelled ? failedVote(received.node, CANCELLED) : received;
+    const vote = isCancelled ? silentVote(received.node, "cancelled", CANCELLED) : received;
     command?.end();
     this.#request.onVote?.(vote, index);
     const isFirst = this.votesByNode[index] === undefined;

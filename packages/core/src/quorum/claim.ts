@@ -1,12 +1,11 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
-import { findChoice, markOtherChoices } from "../base/tally.ts";
+import { findChoice, markOtherChoices, quorumSize } from "../base/tally.ts";
 import { driftMs, remainingMs } from "../base/validity.ts";
 import type { GrantedVote, Vote, VotesByNode } from "../base/vote.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
-import { SUSPECTED } from "../nodes/node-health.ts";
-import { failedVote, type OnVote, requestVote } from "../nodes/run-script.ts";
+import { type OnVote, requestVote, skippedVote } from "../nodes/run-script.ts";
 import { publishOptions, type ScriptCall } from "../nodes/script.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { shortLived } from "../runtime/short-lived.ts";
@@ -164,8 +163,7 @@ export class Claim implements Contents, ReleasedKeys {
       leftMs,
       send: (node, _, onVote, options) => {
         // A suspected node is asked later, when the keys may be released or belong to another process.
-        if (this.#release || (this.#hasWon && !this.#isHeld))
-          return onVote(failedVote(node.name, SUSPECTED));
+        if (this.#release || (this.#hasWon && !this.#isHeld)) return onVote(skippedVote(node));
         const call = this.#primitive.extend(node, this, ttlMs);
         requestVote(node, { ...call, sendsText, isRepeatable: true }, options, onVote);
       },
@@ -189,6 +187,13 @@ export class Claim implements Contents, ReleasedKeys {
     this.letGo();
     this.#release = new KeyRelease(this, options);
     return this.#release.broadcast;
+  }
+
+  /** Releases the keys of an attempt whose round has failed. */
+  undo(round: Broadcast, wrap?: WrapCall): Broadcast {
+    const isRefused = round.tally.denied >= quorumSize(round.nodes);
+    const refusal = isRefused && !this.#primitive.ignoresToken ? round : undefined;
+    return this.release({ isUndo: true, refusal, wrap });
   }
 
   buildRelease(index: number, keepMs: number, publishes?: boolean): ScriptCall {

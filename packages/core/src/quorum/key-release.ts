@@ -3,13 +3,12 @@ import { roundTimeoutMs, type Settings, voteTimeoutMs } from "../base/settings.t
 import type { Vote } from "../base/vote.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
 import { type NodeGroup, nameKeyOnNode } from "../nodes/node-group.ts";
-import { SUSPECTED } from "../nodes/node-health.ts";
 import {
-  failedVote,
   hasRun,
   isConnectionLost,
   type OnVote,
   requestVote,
+  skippedVote,
 } from "../nodes/run-script.ts";
 import type { ScriptCall } from "../nodes/script.ts";
 import { atMost } from "../runtime/clock.ts";
@@ -25,6 +24,8 @@ export interface ReleaseOptions {
   /** Whether to publish the release, which wakes other processes. */
   readonly publishes?: boolean;
   readonly wrap?: WrapCall | undefined;
+  /** With an endless `nodeTimeoutMs`: how long to wait for the nodes that decide, even after a split vote. */
+  readonly patienceMs?: number;
   /** Whether it undoes an attempt. Nodes that have refused that need no command. */
   readonly isUndo?: boolean;
   /** The attempt's round, if a majority has refused. The other nodes will probably do so, too, so they answer first. */
@@ -71,6 +72,8 @@ export class KeyRelease {
         send: (_, index, onVote, commandOptions) => this.#send(index, commandOptions, onVote),
         onVote: (vote, index) => this.#repeatIfNeeded(index, vote),
         connectMs: 0,
+        leftMs: options.patienceMs,
+        isPatient: options.patienceMs !== undefined,
         // An undo is not sent to nodes that have refused, so it may never have the answer of a majority.
         hasEnoughVotes: options.isUndo ? () => this.#isMajorityFree() : isDecidedByMajority,
       }),
@@ -125,7 +128,7 @@ export class KeyRelease {
     const { publishes, wrap, isUndo } = this.#options;
     const node = nodeGroup.nodes[index] as RedisNode;
     if (!keyStates.mayExist(index) && (isUndo || !keyStates.hasAnswered(index))) {
-      onVote(failedVote(node.name, SUSPECTED));
+      onVote(skippedVote(node));
       return;
     }
     // Read now, because commands that are answered later may be executed after this release.

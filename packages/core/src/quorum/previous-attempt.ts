@@ -1,4 +1,3 @@
-import { SUSPECTED } from "../nodes/node-health.ts";
 import type { Broadcast, BroadcastRequest } from "./broadcast.ts";
 
 /** What an attempt has to know about the previous one of the same call. */
@@ -25,7 +24,7 @@ export function sendAfter(
   return async (node, index, onVote, options) => {
     // The undo is overtaken even on one connection if the server has to be sent its script first.
     const undoVote = node.ordered && !isInterrupted ? undefined : await undoVotes[index];
-    const hasFailed = undoVote?.outcome === "failed" && undoVote.cause !== SUSPECTED;
+    const hasFailed = undoVote?.outcome === "failed" && undoVote.reason !== "skipped";
     if (hasFailed && (isInterrupted || isOver())) onVote(undoVote);
     else send(node, index, onVote, options);
   };

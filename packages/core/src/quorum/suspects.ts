@@ -3,8 +3,7 @@ import { voteTimeoutMs } from "../base/settings.ts";
 import { extensionNeedsSkippedNodes, needsSkippedNodes } from "../base/tally.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
-import { SUSPECTED } from "../nodes/node-health.ts";
-import { failedVote, type OnVote, requestVote } from "../nodes/run-script.ts";
+import { type OnVote, requestVote, skippedVote } from "../nodes/run-script.ts";
 import type { ScriptCall } from "../nodes/script.ts";
 import { createDeferred } from "../runtime/deferred.ts";
 import type { Broadcast, BroadcastRequest } from "./broadcast.ts";
@@ -44,7 +43,7 @@ export function broadcastWithoutSuspects(
       const isSuspect = suspects.includes(node);
       if (isSuspect) health[index]?.probe(limitMs, (onAnswer) => probe(node, onAnswer));
       if (!isSuspect || (await isNeeded)) request.send(node, index, onVote, options);
-      else onVote(failedVote(node.name, SUSPECTED));
+      else onVote(skippedVote(node));
     },
   });
   const areNeeded = sets ? needsSkippedNodes : extensionNeedsSkippedNodes;

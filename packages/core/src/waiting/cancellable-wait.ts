@@ -5,8 +5,6 @@ import { setCallerStack } from "../runtime/caller-stack.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { type Link, LinkedList } from "../runtime/linked-list.ts";
 
-type Cancel = () => void;
-
 /**
  * Measures how long one call may wait, and ends whatever it awaits as soon as the caller's signal aborts or the Redlock
  * closes. Belongs to `activeWaits` until `end` is called.
@@ -70,7 +68,11 @@ export class CancellableWait {
 
   /** Awaits `work`, unless the wait is stopped first. */
   race<Value>(work: Promise<Value>): Promise<Value> {
-    return this.#interruptible((resolve, reject) => void work.then(resolve, reject));
+    return new Promise((resolve, reject) => {
+      if (this.#stopped) return reject(this.#stopped.reason);
+      this.#interrupt = reject;
+      work.then(resolve, reject);
+    });
   }
 
   /** Awaits what the votes of a broadcast decide, unless the wait is stopped first. */
@@ -89,24 +91,15 @@ export class CancellableWait {
    * @param background - Whether the process may exit meanwhile.
    */
   sleep(ms: number, onStart?: (wake: () => void) => void, background = false): Promise<boolean> {
-    return this.#interruptible((resolve) => {
+    return new Promise((resolve, reject) => {
+      if (this.#stopped) return reject(this.#stopped.reason);
       const cancel = this.#clock.after(ms, () => resolve(false), background);
       onStart?.(() => {
         cancel();
         resolve(true);
       });
-      return cancel;
-    });
-  }
-
-  #interruptible<Value>(
-    start: (resolve: (value: Value) => void, reject: (reason: unknown) => void) => Cancel | void,
-  ): Promise<Value> {
-    return new Promise((resolve, reject) => {
-      if (this.#stopped) return reject(this.#stopped.reason);
-      const cancel = start(resolve, reject);
       this.#interrupt = (reason) => {
-        cancel?.();
+        cancel();
         reject(reason);
       };
     });

@@ -1,8 +1,15 @@
 import { QuorumUnreachableError } from "../../base/errors.ts";
 import type { RedisNode } from "../../base/redis-node.ts";
 import { voteTimeoutMs } from "../../base/settings.ts";
+import type { Vote } from "../../base/vote.ts";
 import { CommandOptions } from "../../nodes/command-options.ts";
-import { failedVote, replyText, runScript, timeoutError } from "../../nodes/run-script.ts";
+import {
+  failedVote,
+  replyText,
+  runScript,
+  silentVote,
+  timeoutError,
+} from "../../nodes/run-script.ts";
 import type { Script } from "../../nodes/script.ts";
 import { afterTimeout } from "../../runtime/clock.ts";
 import type { CounterSettings } from "./counter-options.ts";
@@ -49,11 +56,14 @@ export class CounterNode {
     const { clock, nodeTimeoutMs, termMs } = this.#settings;
     const limitMs = voteTimeoutMs(this.#node, { nodeTimeoutMs, ttlMs: termMs });
     const options = new CommandOptions(this.key);
+    const { name } = this.#node;
     let cancel = (): void => {};
+    let timeout: Vote | undefined;
     try {
       const reply = await new Promise((resolve, reject) => {
         cancel = afterTimeout(clock, limitMs, () => {
           const error = timeoutError(this.#node, limitMs);
+          timeout = silentVote(name, "timeout", error);
           reject(error);
           options.abort(error);
           answer.then(onLateReply, () => {});
@@ -63,7 +73,7 @@ export class CounterNode {
       });
       return parseReply(replyText(reply));
     } catch (error) {
-      throw new QuorumUnreachableError([this.name], [failedVote(this.#node.name, error)], 1);
+      throw new QuorumUnreachableError([this.name], [timeout ?? failedVote(name, error)], 1);
     } finally {
       cancel();
     }

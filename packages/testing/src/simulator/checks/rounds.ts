@@ -140,7 +140,7 @@ export class Rounds {
   #mayHaveFailed({ errors, abstaining, startedMs }: Attempt, votes: readonly Vote[]): boolean {
     // A suspected node that was not asked has not failed in this round.
     const failed = votes.filter(
-      (vote) => vote.outcome === "failed" && !vote.cause.message.startsWith("suspected"),
+      (vote) => vote.outcome === "failed" && vote.reason !== "skipped",
     ).length;
     return (
       failed <= errors.size + abstaining.size ||

@@ -7,7 +7,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "undo on failure",
     violates: ["leftover"],
     where: "attempt",
-    anchor: "const $undo = $claim.release(",
+    anchor: "const $undo = $claim.undo(",
     replacement: "const $undo = $claim.takeOver(",
   },
   {
@@ -118,7 +118,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     // A lost or expired lease is released on all nodes, also on those where its keys were repaired.
     name: "the release of a lost lease",
     violates: ["leftover"],
-    where: "LeaseState.lose",
+    where: "BaseLease.lose",
     anchor: "if (this.settings.$keepLostKeys)",
     replacement: "if (true)",
   },

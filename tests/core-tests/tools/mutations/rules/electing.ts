@@ -25,7 +25,7 @@ export const ELECTING: readonly Mutation[] = [
     name: "leading on although the lease seems lost",
     world: "elections",
     violates: ["office"],
-    where: "LeaseState.lose",
+    where: "BaseLease.lose",
     anchor: "if (this.settings.$keepLostKeys)",
     replacement: "if (false)",
   },

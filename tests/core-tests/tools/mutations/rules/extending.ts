@@ -14,7 +14,7 @@ export const EXTENDING: readonly Mutation[] = [
     // The new deadline is the later one of the old deadline and that of the extension.
     name: "a deadline that never goes back",
     violates: ["deadline"],
-    where: "LeaseState.renew",
+    where: "BaseLease.renew",
     anchor: "$laterDeadline($before, deadline, $readClocks(this.$nodeGroup.clock));",
     replacement: "deadline;",
   },
@@ -80,9 +80,9 @@ export const EXTENDING: readonly Mutation[] = [
     // Automatic extension stops at maxHoldMs and reports that.
     name: "maxHoldMs",
     violates: ["terms"],
-    where: "LeaseState.constructor",
-    anchor: "this.settings = $turn.settings;",
-    replacement: "this.settings = { ...$turn.settings, maxHoldMs: Infinity };",
+    where: "BaseLease.constructor",
+    anchor: "this.settings = $given;",
+    replacement: "this.settings = { ...$given, maxHoldMs: Infinity };",
   },
   {
     // A restored lease lasts for the remaining time that the nodes report, not for its TTL.
@@ -105,7 +105,7 @@ export const EXTENDING: readonly Mutation[] = [
     name: "the end of the giver's lease",
     violates: ["exclusion"],
     where: "LeaseState.handOver",
-    anchor: 'this.#$end("handed over");',
+    anchor: 'this.$end("handed over");',
     replacement: "",
   },
   {
@@ -114,7 +114,7 @@ export const EXTENDING: readonly Mutation[] = [
     conditions: { nodes: 1, faults: { count: 20, weights: { network: 1 } } },
     violates: ["backing", "exclusion"],
     where: "LeaseState.#startRelease",
-    anchor: 'if (this.#state === "handed over") return "expired";',
+    anchor: 'if (this.state === "handed over") return "expired";',
     replacement: "",
   },
   {

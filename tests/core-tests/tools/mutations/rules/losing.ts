@@ -6,7 +6,7 @@ export const LOSING: readonly Mutation[] = [
     // A lease is lost when its deadline has passed.
     name: "the local deadline",
     violates: ["deadline"],
-    where: "LeaseState.remainingMs",
+    where: "BaseLease.remainingMs",
     anchor: "if ($leftMs > 0) return $leftMs;",
     replacement: "if ($leftMs > -Infinity) return Math.max(1, $leftMs);",
   },
@@ -14,9 +14,9 @@ export const LOSING: readonly Mutation[] = [
     // An expired lease never becomes valid again.
     name: "loss for good",
     violates: ["loss", "deadline"],
-    where: "LeaseState.remainingMs",
-    anchor: 'if (this.#state !== "held") return 0;',
-    replacement: 'if (this.#state === "released" || this.#state === "handed over") return 0;',
+    where: "BaseLease.remainingMs",
+    anchor: 'if (this.state !== "held") return 0;',
+    replacement: 'if (this.state === "released" || this.state === "handed over") return 0;',
   },
   {
     // A lease is lost as soon as the monotonic clock has reached the deadline. Without the rule, only the wall clock
@@ -40,7 +40,7 @@ export const LOSING: readonly Mutation[] = [
     // The signal aborts at the deadline.
     name: "the timer at the deadline",
     violates: ["deadline"],
-    where: "LeaseState.schedule",
+    where: "BaseLease.schedule",
     anchor: "Math.min($watchStepMs, $leftMs,",
     replacement: "Math.min($watchStepMs,",
   },

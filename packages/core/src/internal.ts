@@ -1,0 +1,39 @@
+/*
+ * The layer below `Redlock`, for the packages that replace other libraries: rounds of votes, claims, validity and
+ * extension. They bundle it from the sources as `@redlatch/core/internal`. It is not published, and may change.
+ */
+export {
+  isRedlockError,
+  LeaseLostError,
+  QuorumUnreachableError,
+  type RedlockError,
+  ResourceHeldError,
+} from "./base/errors.ts";
+export { RedlockEventEmitter } from "./base/events.ts";
+export type { Command, RedisNode, SendOptions } from "./base/redis-node.ts";
+export { resolveOptions, roundTimeoutMs, type Settings } from "./base/settings.ts";
+export {
+  decideOrSplit,
+  decideVerdict,
+  findHolder,
+  isComplete,
+  lossReason,
+  majorityAnswer,
+  quorumSize,
+  type Tally,
+} from "./base/tally.ts";
+export { normalizeResources } from "./base/validate.ts";
+export { deadlineAfter, remainingMs } from "./base/validity.ts";
+export { type FailedVote, receivedVotes, type Vote, type VotesByNode } from "./base/vote.ts";
+export { BaseLease } from "./lease/base-lease.ts";
+export { createNodeGroup, type NodeGroup } from "./nodes/node-group.ts";
+export { NodeHealth } from "./nodes/node-health.ts";
+export { requestVote } from "./nodes/run-script.ts";
+export type { Script, ScriptCall } from "./nodes/script.ts";
+export { MutexPrimitive } from "./primitives/mutex/mutex.ts";
+export { Broadcast, runOnAllNodes } from "./quorum/broadcast.ts";
+export { Claim } from "./quorum/claim.ts";
+export type { BuildCall, Contents, Primitive } from "./quorum/primitive.ts";
+export { atMost, type Instant, readClocks, systemClock } from "./runtime/clock.ts";
+export { splitVoteDelayMs } from "./waiting/backoff.ts";
+export { CancellableWait } from "./waiting/cancellable-wait.ts";

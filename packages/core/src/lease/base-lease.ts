@@ -1,0 +1,145 @@
+import { LeaseLostError, type RedlockError } from "../base/errors.ts";
+import type { Settings } from "../base/settings.ts";
+import { laterDeadline, remainingMs } from "../base/validity.ts";
+import { receivedVotes, type Vote, type VotesByNode } from "../base/vote.ts";
+import type { NodeGroup } from "../nodes/node-group.ts";
+import { setCallerStack } from "../runtime/caller-stack.ts";
+import { type Instant, readClocks, WATCH_STEP_MS } from "../runtime/clock.ts";
+import type { HeldLock } from "../waiting/held-lock.ts";
+import { type ExtendedLease, Extender } from "./extender.ts";
+import { LossNotice } from "./loss-notice.ts";
+
+/** Within this many turns of the event loop, answers that have arrived are read. */
+const READING_TURNS = 3;
+
+/** The remaining time of a lease that an unread answer may have extended: more than 0, but nobody knows how much. */
+export const UNKNOWN: number = Number.MIN_VALUE;
+
+export type LeaseEnd = "released" | "lost" | "handed over";
+
+/**
+ * How long a lock is valid. The lease is held, and `renew` moves its deadline, until it ends for good. Knows nothing of
+ * other tasks: the leases of a Redlock are a `LeaseState`.
+ */
+export abstract class BaseLease implements ExtendedLease {
+  readonly nodeGroup: NodeGroup;
+  readonly settings: Settings;
+  readonly resources: readonly string[];
+  readonly lock: HeldLock;
+  readonly extender: Extender;
+  readonly notice: LossNotice;
+  protected state: "held" | LeaseEnd = "held";
+  #deadline: Instant;
+  #cancelTimer: (() => void) | undefined;
+  /** For how many turns of the event loop the deadline has passed while answers may have been unread. */
+  #unreadTurns = 0;
+
+  /** @param leftMs - How long the lease still lasts. */
+  constructor(lock: HeldLock, settings: Settings, resources: readonly string[], leftMs: number) {
+    this.nodeGroup = lock.claim.nodeGroup;
+    this.settings = settings;
+    this.resources = resources;
+    this.lock = lock;
+    this.#deadline = lock.deadline;
+    this.extender = new Extender(this, leftMs);
+    this.notice = new LossNotice(this.nodeGroup, resources);
+  }
+
+  get deadline(): Instant {
+    return this.#deadline;
+  }
+
+  /** How long the lease lasts by both clocks, or 0. Once it has returned 0, the lease is lost for good. */
+  remainingMs(): number {
+    if (this.state !== "held") return 0;
+    const leftMs = this.untilDeadlineMs();
+    if (leftMs > 0) return leftMs;
+    this.lose(...this.describeExpiry());
+    return 0;
+  }
+
+  /** Like `remainingMs`, but does not end a lease that an unread answer may have extended. Only its holder may do that. */
+  possibleMs(): number {
+    return this.extender.isRunning && this.state === "held" && this.untilDeadlineMs() <= 0
+      ? UNKNOWN
+      : this.remainingMs();
+  }
+
+  /** Why the lease is not held, to be thrown by the call that needs it. That shows the program the lease's end. */
+  notHeldError(): RedlockError {
+    const { loss } = this.notice;
+    this.notice.showEnd();
+    return loss ? setCallerStack(loss) : new LeaseLostError(this.resources, this.state);
+  }
+
+  abort(reason: unknown): void {
+    this.notice.abort(reason);
+  }
+
+  /**
+   * Moves the deadline after a majority has extended the keys. If this process was busy and reads the answers only
+   * after the old deadline, they count only if the nodes have had the keys all the time.
+   */
+  renew(deadline: Instant, votes: Readonly<VotesByNode>): void {
+    if (this.state !== "held") return;
+    if (this.untilDeadlineMs() <= 0 && !this.lock.claim.keyStates.haveKept(votes)) return;
+    const before = this.#deadline;
+    this.#deadline = laterDeadline(before, deadline, readClocks(this.nodeGroup.clock));
+    this.#unreadTurns = 0;
+    const remainingMs = this.untilDeadlineMs();
+    if (this.#deadline === before || remainingMs <= 0) return;
+    this.nodeGroup.events.emit("extended", {
+      resources: this.resources,
+      remainingMs,
+      votes: receivedVotes(votes),
+    });
+  }
+
+  lose(why: string, votes?: readonly Vote[], cause?: RedlockError): void {
+    if (this.state !== "held") return;
+    this.end("lost");
+    // Before the signal aborts, because its listeners may acquire the lock again.
+    if (this.settings.keepLostKeys) this.lock.claim.letGo();
+    else this.lock.claim.release();
+    this.notice.report(why, votes, cause);
+    this.afterLoss();
+  }
+
+  /** Schedules the next check: for the deadline or the next extension, after a second at the latest. */
+  schedule(leftMs: number = this.possibleMs()): void {
+    this.#cancelTimer?.();
+    if (leftMs === 0) return;
+    const dueMs = Math.min(this.extender.dueMs(), this.extender.unreadMs());
+    const stepMs = leftMs === UNKNOWN ? 0 : Math.max(0, Math.min(WATCH_STEP_MS, leftMs, dueMs));
+    this.#cancelTimer = this.startTimer(stepMs, () => this.#check());
+  }
+
+  /** Starts a background timer, unless nobody needs the check. Returns a function that cancels it. */
+  protected abstract startTimer(delayMs: number, callback: () => void): (() => void) | undefined;
+
+  protected abstract afterLoss(): void;
+
+  protected end(state: LeaseEnd): void {
+    this.state = state;
+    this.#cancelTimer?.();
+  }
+
+  protected describeExpiry(): [why: string, votes: undefined, cause: RedlockError | undefined] {
+    const { obstacle, ttlMs } = this.extender;
+    return [`its deadline has passed (ttlMs: ${ttlMs})`, undefined, obstacle];
+  }
+
+  protected untilDeadlineMs(): number {
+    return remainingMs(this.#deadline, readClocks(this.nodeGroup.clock));
+  }
+
+  #check(): void {
+    this.notice.catchUp();
+    const mayBeUnread = this.possibleMs() === UNKNOWN && this.#unreadTurns++ < READING_TURNS;
+    if (mayBeUnread || this.remainingMs()) {
+      this.extender.extendUnread();
+      if (!mayBeUnread) this.extender.extendIfDue();
+    }
+    this.schedule();
+  }
+}
