@@ -305,9 +305,6 @@ importers:
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../../tests/test-servers
-      '@redlatch/testing':
-        specifier: workspace:^
-        version: link:../testing
       ioredis:
         specifier: ^6.2.0
         version: 6.2.0

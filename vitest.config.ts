@@ -17,7 +17,7 @@ const MODULES = [...listModules(), ...listRedlatchModules()];
  * of the package, and would get a second copy of its classes.
  */
 const BUNDLED_EXCEPT_IN = {
-  "packages/core/": ["core", "drop-in", "redis-semaphore"],
+  "packages/core/": ["core"],
   "packages/testing/": ["testing"],
 };
 

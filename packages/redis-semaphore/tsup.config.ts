@@ -8,11 +8,6 @@ export default defineConfig({
   // `pnpm check` checks the types. Writing them needs only the smallest library.
   dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
   clean: true,
-  sourcemap: true,
-  // The engine comes from the core's sources. Its build would be a second copy.
-  esbuildOptions(options) {
-    options.alias = { "@redlatch/core": "../core/src/index.ts" };
-  },
   // Deno needs the prefix `node:`.
   removeNodeProtocol: false,
 });

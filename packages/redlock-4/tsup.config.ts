@@ -10,5 +10,4 @@ export default defineConfig({
   footer: { js: "module.exports = module.exports.default;" },
   cjsInterop: true,
   clean: true,
-  sourcemap: true,
 });

@@ -7,5 +7,4 @@ export default defineConfig({
   // `pnpm check` checks the types. Writing them needs only the smallest library.
   dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
   clean: true,
-  sourcemap: true,
 });

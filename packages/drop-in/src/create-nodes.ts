@@ -1,4 +1,10 @@
-import { defineNode, type RedisNode } from "@redlatch/core";
+import {
+  createNodeGroup,
+  type NodeGroup,
+  type RedisNode,
+  RedlockEventEmitter,
+  systemClock,
+} from "@redlatch/core/internal";
 
 /** A client that runs scripts: of ioredis, ioredis-mock, node-redis 2 and 3, and others with these two methods. */
 export interface ScriptClient {
@@ -21,58 +27,26 @@ export type CallScript = (
 ) => unknown;
 
 /**
- * Drivers keep unanswered commands in memory. So a server gets no more of them once it owes this many answers, and a
- * majority has gone on without it for this long.
- */
-const LEFT_BEHIND = { commands: 10_000, ms: 1_000 };
-
-/** How a server keeps up with its commands. */
-interface Backlog {
-  unanswered: number;
-  /** When the server last had nothing to answer. */
-  idleAtMs: number;
-  repliedAtMs: number;
-}
-
-/**
  * Makes a node of each client. Commands go through the client itself, so they use its `keyPrefix`, its queue and its
  * timeouts. The nodes are in the order of the clients, and their names are `client 1`, `client 2` and so on.
  */
-export function createNodes(
-  clients: readonly ScriptClient[],
-  call: CallScript,
-): readonly RedisNode[] {
-  const backlogs = clients.map(() => ({ unanswered: 0, idleAtMs: 0, repliedAtMs: 0 }));
-  return backlogs.map((backlog, index) => {
-    const client = clients[index] as Parameters<CallScript>[0];
-    const send: RedisNode["send"] = async ([name, script, keyCount, ...args]) => {
-      if (isLeftBehind(backlog, backlogs)) throw notSent();
-      if (backlog.unanswered++ === 0) backlog.idleAtMs = performance.now();
-      try {
-        // A stub in a test may have only `evalsha`.
-        const method = name === "EVAL" && typeof client.eval === "function" ? "eval" : "evalsha";
-        const reply = await call(client, method, script as string, Number(keyCount), args);
-        backlog.repliedAtMs = performance.now();
-        return reply;
-      } finally {
-        backlog.unanswered--;
-      }
-    };
+export function createNodes(clients: readonly ScriptClient[], call: CallScript): RedisNode[] {
+  return clients.map((client, index) => ({
+    name: `client ${index + 1}`,
     // The replaced packages rely on the order, too. After a reconnect, ioredis repeats commands in their order.
-    return defineNode(`client ${index + 1}`, send, { ordered: true, atMostOnce: false });
-  });
+    ordered: true,
+    atMostOnce: false,
+    async send([name, script, keyCount, ...args]) {
+      // A stub in a test may have only `evalsha`, or an `eval` that returns nothing.
+      const method = name === "EVAL" && typeof client.eval === "function" ? "eval" : "evalsha";
+      return (await call(client as never, method, script as string, Number(keyCount), args)) ?? 0;
+    },
+  }));
 }
 
-/** How many of `total` servers are a majority. */
-export const majorityOf = (total: number): number => Math.floor(total / 2) + 1;
+/** Without this listener, the core would print a warning when a server fails. The replaced packages print nothing. */
+const EVENTS = new RedlockEventEmitter();
+EVENTS.on("nodeFailed", () => {});
 
-function isLeftBehind(backlog: Backlog, all: readonly Backlog[]): boolean {
-  if (backlog.unanswered < LEFT_BEHIND.commands) return false;
-  const silentSinceMs = Math.max(backlog.idleAtMs, backlog.repliedAtMs);
-  const ahead = all.filter(({ repliedAtMs }) => repliedAtMs - silentSinceMs > LEFT_BEHIND.ms);
-  return ahead.length >= majorityOf(all.length);
-}
-
-/** Tells the core that the command need not be undone. */
-const notSent = (): Error =>
-  Object.assign(new Error("too many commands are unanswered"), { code: "NOT_SENT" });
+export const groupNodes = (nodes: readonly RedisNode[]): NodeGroup =>
+  createNodeGroup(nodes, systemClock, EVENTS);

@@ -1,11 +1,33 @@
-import type { Lease, Vote } from "@redlatch/core";
-import { type Acquisition, endLease, TAKEN_OVER_MS } from "./acquisition.ts";
-import { decideRelease, type Release, type ReleaseOptions, sendRelease } from "./release.ts";
+import {
+  Broadcast,
+  Claim,
+  isComplete,
+  normalizeResources,
+  requestVote,
+  type Settings,
+  type Tally,
+  type Vote,
+} from "@redlatch/core/internal";
+import { attempt, takeOver, untilVerdict, type WaitForVotes } from "./attempt.ts";
+import { CORE_SETTINGS, toCoreSettings } from "./core-settings.ts";
+import { Failure } from "./failure.ts";
+import type { Lease } from "./lease.ts";
+import { RedlockKeys } from "./redlock-keys.ts";
 import { areEqual, type ServerList } from "./server-list.ts";
 import { repeatWhileTied } from "./tie.ts";
+import { readReplies } from "./timing.ts";
+
+/** How long to wait at least for slow servers if another process has acquired the lock, in milliseconds. */
+const TAKEN_OVER_MS = 10_000;
 
 /** How long a release waits for the servers even if the lock has expired, in milliseconds. */
 const SHORTEST_WAIT_MS = 1_000;
+
+/** The outcome of a release, and the votes that decided it. */
+export interface Release {
+  readonly isReleased: boolean;
+  readonly votes: readonly Vote[];
+}
 
 /**
  * A lock of `redlock`: keys with a value, on certain servers. A lock that another process has acquired has no lease
@@ -16,9 +38,8 @@ export class Holding {
   readonly keys: readonly string[];
   readonly value: string;
   #lease: Lease | undefined;
-  /** An object of its own, so that the listener does not keep the lease in memory. */
-  readonly #latest: { votes: readonly Vote[] } = { votes: [] };
-  #expiration: number;
+  /** Until there is a lease: how long the lock is taken to last. */
+  readonly #assumedExpiration: number;
   #isReleased = false;
 
   /** @param expiration - What the program says, which may be nothing. */
@@ -26,93 +47,121 @@ export class Holding {
     this.servers = servers;
     this.keys = keys;
     this.value = value;
-    this.#expiration = Math.max(expiration || 0, Date.now() + TAKEN_OVER_MS);
+    this.#assumedExpiration = Math.max(expiration || 0, Date.now() + TAKEN_OVER_MS);
   }
 
   /** Attempts once to acquire a lock. */
   static async attempt(
     servers: ServerList,
     keys: readonly string[],
-    acquisition: Acquisition,
-  ): Promise<Holding> {
-    const lease = await acquisition.attempt(keys);
-    const holding = new Holding(servers, keys, lease.token);
-    holding.#setLease(lease, acquisition);
+    settings: Settings,
+  ): Promise<Holding | Failure> {
+    const lease = await repeatWhileTied(
+      () => attempt(createClaim(servers, keys, settings.random.token(), settings), untilRead),
+      servers.clients.length,
+      settings.ttlMs,
+    );
+    if (lease instanceof Failure) return lease;
+    const holding = new Holding(servers, keys, lease.lock.token);
+    holding.#lease = lease;
     return holding;
+  }
+
+  get lease(): Lease | undefined {
+    return this.#lease;
   }
 
   /** The votes on the acquisition, or on the last extension. */
   get votes(): readonly Vote[] {
-    return this.#latest.votes;
+    return this.#lease?.votes ?? [];
   }
 
   /** In milliseconds since the epoch. 0 after a release. */
   get expiration(): number {
-    return this.#isReleased ? 0 : this.#expiration;
+    return this.#isReleased ? 0 : this.#keysExpiration;
   }
 
   /** Whether the keys are gone even without a release. */
   get hasExpired(): boolean {
-    return this.#expiration <= Date.now();
+    return this.#keysExpiration <= Date.now();
   }
 
-  /** Aborts when the lease is lost. */
-  get signal(): AbortSignal | undefined {
-    return this.#lease?.signal;
+  get #keysExpiration(): number {
+    return this.#lease?.deadline.wallMs ?? this.#assumedExpiration;
   }
 
-  /** Attempts once to extend the lock. Rejects with an error of the core. */
-  extend(ttlMs: number): Promise<this> {
-    const leftMs = this.#expiration - Date.now();
-    return repeatWhileTied(() => this.#extend(ttlMs), this.servers.nodes.length, leftMs);
+  /** Attempts once to extend the lock. */
+  async extend(ttlMs: number): Promise<this | Failure> {
+    const leftMs = this.#keysExpiration - Date.now();
+    const extend = () => this.#lease?.extend(ttlMs) ?? this.#takeOver(ttlMs);
+    const result = await repeatWhileTied(extend, this.servers.clients.length, leftMs);
+    // Programs extend from a timer, and release without waiting for it. That is no loss.
+    return result instanceof Failure && !this.#isReleased ? result : this;
   }
 
-  async #extend(ttlMs: number): Promise<this> {
-    try {
-      const lease = this.#lease ?? (await this.#takeOver());
-      await lease.extend(ttlMs);
-      this.#expiration = lease.deadline;
-    } catch (error) {
-      // Programs extend from a timer, and release without waiting for it. That is no loss.
-      if (!this.#isReleased) throw error;
-    }
-    return this;
+  /**
+   * Attempts once to release the lock. Waits for slow servers until the lock has expired.
+   *
+   * @param isEnough - Whether the votes amount to a release. Undefined while that depends on the missing ones.
+   */
+  async release(isEnough: (tally: Tally) => boolean | undefined): Promise<Release> {
+    const round = this.#sendRelease();
+    const isReleased = await round.until(() => isEnough(countRelease(round)));
+    return { isReleased, votes: round.votes };
   }
 
-  /** Attempts once to release the lock. Waits for slow servers until the lock has expired. */
-  async release(options: ReleaseOptions): Promise<Release> {
-    const { nodes, background, onFailure } = this.servers;
-    const lease = this.#isReleased ? undefined : this.#lease;
+  #sendRelease(): Broadcast {
+    const leftMs = Math.max(this.#keysExpiration - Date.now(), SHORTEST_WAIT_MS);
+    const lease = this.#lease;
     this.#isReleased = true;
-    const answers = nodes.map((node) => sendRelease(node, this.keys, this.value));
-    const ended = Promise.all(answers).then((votes) => {
-      const isGone = votes.every(({ outcome }) => outcome === "granted");
-      if (lease) endLease(lease, isGone);
+    if (lease) {
+      lease.letGo();
+      return lease.lock.claim.release({ patienceMs: leftMs });
+    }
+    const keys = new RedlockKeys(this.keys);
+    const contents = { value: this.value, fence: undefined };
+    return new Broadcast(this.servers.nodeGroup, {
+      key: keys.key,
+      settings: CORE_SETTINGS,
+      leftMs,
+      isPatient: true,
+      send: (node, _, onVote, options) =>
+        requestVote(node, keys.release(node, contents), options, onVote),
     });
-    background.add(ended);
-    const limitMs = Math.max(this.#expiration - Date.now(), SHORTEST_WAIT_MS);
-    const release = await decideRelease(nodes, answers, limitMs, options);
-    for (const vote of release.votes) if (vote.outcome === "failed") onFailure(vote.cause);
-    return release;
   }
 
-  async #takeOver(): Promise<Lease> {
-    const acquisition = this.servers.startAcquisition();
-    const leftMs = Math.ceil(this.#expiration - Date.now());
-    const lease = await acquisition.takeOver(this.keys, this.value, leftMs);
-    this.#setLease(lease, acquisition);
+  async #takeOver(ttlMs: number): Promise<Lease | Failure> {
+    const settings = toCoreSettings(ttlMs, CORE_SETTINGS.driftFactor);
+    const lease = await takeOver(createClaim(this.servers, this.keys, this.value, settings));
+    if (!(lease instanceof Failure)) this.#lease ??= lease;
     return lease;
   }
+}
 
-  #setLease(lease: Lease, { redlock }: Acquisition): void {
-    const latest = this.#latest;
-    this.#lease = lease;
-    this.#expiration = lease.deadline;
-    latest.votes = lease.votes;
-    redlock.on("extended", ({ votes }) => {
-      latest.votes = votes;
-    });
-  }
+const createClaim = (
+  { nodeGroup }: ServerList,
+  keys: readonly string[],
+  value: string,
+  settings: Settings,
+): Claim =>
+  new Claim(nodeGroup, settings, new RedlockKeys(normalizeResources(keys)), {
+    value,
+    fence: undefined,
+  });
+
+/** Usually the other answers are there already, and have only to be read. They belong to the stats of the attempt. */
+const untilRead: WaitForVotes = async (round) => {
+  if ((await untilVerdict(round)) === "won" && !isComplete(round.tally)) await readReplies();
+};
+
+/** A server that the lock has skipped has no keys to delete. If the others are too few, it counts as having done so. */
+function countRelease(round: Broadcast): Tally {
+  const { nodes, granted, denied, failed } = round.tally;
+  if (denied + failed < nodes / 2) return round.tally;
+  const skipped = round.votes.filter(
+    (vote) => vote.outcome === "failed" && vote.reason === "skipped",
+  ).length;
+  return { nodes, granted: granted + skipped, denied, failed: failed - skipped };
 }
 
 /** The fields of a lock, which programs may change. */
@@ -134,6 +183,7 @@ export function findHolding(
 }
 
 /** The keys of a lock: each resource once. */
-export const toKeys = (resources: Iterable<unknown>): string[] => [
-  ...new Set(Array.from(resources, String)),
-];
+export function toKeys(resources: Iterable<unknown>): string[] {
+  const keys = [...resources].map(String);
+  return keys.length > 1 ? [...new Set(keys)] : keys;
+}

@@ -1,16 +1,19 @@
 /*
- * What the packages that replace `redlock` and `redis-semaphore` have in common:
+ * What the packages that replace `redlock` and `redis-semaphore` have in common, on top of `@redlatch/core/internal`:
  *
  * - `createNodes` makes nodes of their clients, which are those of any Redis driver with `eval` and `evalsha`.
- * - `CORE_OPTIONS` are the settings that suit programs written for those packages.
+ * - `attempt` and `takeOver` turn a claim into a `Lease`, or return a `Failure`.
  * - `Holding` is a lock of either version of `redlock` on a `ServerList`, and `retry` repeats its operations.
  */
-export { CORE_OPTIONS } from "./acquisition.ts";
-export { type CallScript, createNodes, majorityOf, type ScriptClient } from "./create-nodes.ts";
+export { attempt, takeOver, untilVerdict, type WaitForVotes } from "./attempt.ts";
+export { CORE_SETTINGS, toCoreSettings } from "./core-settings.ts";
+export { type CallScript, createNodes, groupNodes, type ScriptClient } from "./create-nodes.ts";
+export { Failure } from "./failure.ts";
 export { HiddenField } from "./hidden-field.ts";
 export { findHolding, Holding, toKeys } from "./holding.ts";
+export type { Lease } from "./lease.ts";
 export { type RetrySettings, retry } from "./retry.ts";
 export { ServerList } from "./server-list.ts";
 export { resolveCallSettings, resolveSettings } from "./settings.ts";
-export { repeatWhileTied } from "./tie.ts";
-export { LONGEST_DELAY_MS, readReplies, startTimer, subdivide } from "./timing.ts";
+export { isTie, repeatWhileTied } from "./tie.ts";
+export { LONGEST_DELAY_MS, sleep, startTimer, subdivide } from "./timing.ts";

@@ -1,5 +1,6 @@
-import { isRedlockError, type RedlockError } from "@redlatch/core";
-import { startTimer } from "./timing.ts";
+import type { Vote } from "@redlatch/core/internal";
+import { Failure } from "./failure.ts";
+import { sleep } from "./timing.ts";
 
 /** The settings that both versions of `redlock` have. */
 export interface RetrySettings {
@@ -12,26 +13,25 @@ export interface RetrySettings {
 }
 
 /**
- * Calls `attempt` until it succeeds, and rejects with the error of the last attempt. A lost lease ends the attempts,
+ * Calls `attempt` until it succeeds, or resolves with the failure of the last one. A lost lease ends the attempts,
  * because it never becomes valid again.
  *
  * @param onFailure - Is called after each attempt that has failed.
  */
 export async function retry<Value>(
-  attempt: () => Promise<Value>,
+  attempt: () => Promise<Value | Failure>,
   { retryCount, retryDelay, retryJitter }: RetrySettings,
-  onFailure: (error: RedlockError) => void,
-): Promise<Value> {
+  onFailure: (votes: readonly Vote[]) => void,
+): Promise<Value | Failure> {
   for (let retries = 0; ; retries++) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (!isRedlockError(error)) throw error;
-      onFailure(error);
-      const mayRetry = retryCount === -1 || retries < retryCount;
-      if (!mayRetry || error.code === "LEASE_LOST") throw error;
+    const result = await attempt();
+    if (!(result instanceof Failure)) return result;
+    onFailure(result.votes);
+    const mayRetry = retryCount === -1 || retries < retryCount;
+    if (!mayRetry || result.code === "LEASE_LOST") {
+      await result.untilUndone?.();
+      return result;
     }
-    const delayMs = retryDelay + (2 * Math.random() - 1) * retryJitter;
-    await new Promise<void>((resolve) => startTimer(resolve, delayMs));
+    await sleep(retryDelay + (2 * Math.random() - 1) * retryJitter);
   }
 }

@@ -1,29 +1,33 @@
-import type { RedisNode } from "@redlatch/core";
-import { Acquisition } from "./acquisition.ts";
-import { BackgroundWork } from "./background-work.ts";
-import { type CallScript, createNodes, type ScriptClient } from "./create-nodes.ts";
+import {
+  atMost,
+  type NodeGroup,
+  NodeHealth,
+  systemClock,
+  type Vote,
+} from "@redlatch/core/internal";
+import { type CallScript, createNodes, groupNodes, type ScriptClient } from "./create-nodes.ts";
 import { HiddenField } from "./hidden-field.ts";
+import { BACKGROUND_MS } from "./timing.ts";
+
+type OnFailure = (error: Error) => void;
 
 const attached = new HiddenField<ServerList>();
 
-/** The servers that a Redlock has at one time. */
+/** The servers that a Redlock has at one time. All its locks share what is known about them. */
 export class ServerList {
   readonly clients: readonly ScriptClient[];
-  readonly nodes: readonly RedisNode[];
-  readonly background: BackgroundWork = new BackgroundWork();
-  /** Receives the error of each server that gives no usable answer. */
-  readonly onFailure: (error: Error) => void;
+  readonly nodeGroup: NodeGroup;
+  /** Receives an error each time that a server gives no usable answer. */
+  readonly onFailure: OnFailure;
   readonly #call: CallScript;
 
-  private constructor(
-    clients: Iterable<ScriptClient>,
-    call: CallScript,
-    onFailure: (error: Error) => void,
-  ) {
+  private constructor(clients: Iterable<ScriptClient>, call: CallScript, onFailure: OnFailure) {
     this.clients = [...clients];
-    this.nodes = createNodes(this.clients, call);
     this.onFailure = onFailure;
     this.#call = call;
+    const group = groupNodes(createNodes(this.clients, call));
+    const health = group.nodes.map(() => new ReportingHealth(group, onFailure));
+    this.nodeGroup = { ...group, health };
   }
 
   /** Gives a Redlock a new list. */
@@ -31,22 +35,43 @@ export class ServerList {
     redlock: object,
     clients: Iterable<ScriptClient>,
     call: CallScript,
-    onFailure: (error: Error) => void,
+    onFailure: OnFailure,
   ): ServerList {
     const servers = new ServerList(clients, call, onFailure);
     attached.set(redlock, servers);
     return servers;
   }
 
-  /** Returns the list of a Redlock: a new one if the program has changed its clients. */
+  /** Returns the list of a Redlock: a new one if the program has changed its clients, or uses them again after `quit`. */
   static of(redlock: object, clients: Iterable<ScriptClient>): ServerList {
     const known = attached.get(redlock);
-    if (areEqual([...clients], known.clients)) return known;
+    if (!known.nodeGroup.background.isClosed && areEqual([...clients], known.clients)) return known;
     return ServerList.attach(redlock, clients, known.#call, known.onFailure);
   }
 
-  startAcquisition(options?: { ttlMs: number; driftFactor: number }): Acquisition {
-    return new Acquisition(this.nodes, options, this.onFailure, this.background);
+  /** Ends the repetition of releases, and waits for the commands that have been sent. */
+  close(): Promise<void> {
+    return atMost(systemClock, BACKGROUND_MS, this.nodeGroup.background.close());
+  }
+}
+
+/** The core reports only that a server begins to fail. `redlock` reports each command. */
+class ReportingHealth extends NodeHealth {
+  readonly #onFailure: OnFailure;
+
+  constructor(group: NodeGroup, onFailure: OnFailure) {
+    super(group);
+    this.#onFailure = onFailure;
+  }
+
+  override recordVote(vote: Vote, sets = false): void {
+    // A server that is skipped is reported once for each attempt, and not again for the commands that follow.
+    if (vote.outcome !== "failed" || (vote.reason === "skipped" && !sets)) return;
+    try {
+      this.#onFailure(vote.cause);
+    } catch {
+      // A listener that throws must not keep the votes from being counted.
+    }
   }
 }
 

@@ -1,6 +1,6 @@
-import { isRedlockError, type Vote } from "@redlatch/core";
-import { majorityOf } from "./create-nodes.ts";
-import { startTimer } from "./timing.ts";
+import { quorumSize, type Vote } from "@redlatch/core/internal";
+import { Failure } from "./failure.ts";
+import { sleep } from "./timing.ts";
 
 /** The longest pause between two rounds, in milliseconds. It is random, so that competitors do not tie again. */
 const PAUSE_MS = 200;
@@ -12,30 +12,24 @@ const PAUSE_MS = 200;
  * @param total - The number of all servers.
  */
 export async function repeatWhileTied<Value>(
-  operation: () => Promise<Value>,
+  operation: () => Promise<Value | Failure>,
   total: number,
   limitMs: number,
-): Promise<Value> {
+): Promise<Value | Failure> {
   const endMs = performance.now() + limitMs;
-  for (let wasTied = false; ; ) {
-    try {
-      return await operation();
-    } catch (error) {
-      if (!isRedlockError(error) || performance.now() >= endMs) throw error;
-      const isTied = isTie(error.votes, total);
-      // The keys of a tied round may refuse the next one, if a server has to ask for the script that deletes them.
-      if (!isTied && !wasTied) throw error;
-      wasTied = isTied;
-    }
-    await new Promise<void>((resolve) => startTimer(resolve, Math.random() * PAUSE_MS));
+  for (;;) {
+    const result = await operation();
+    const isTied = result instanceof Failure && isTie(result.votes, total);
+    if (!isTied || performance.now() >= endMs) return result;
+    await sleep(Math.random() * PAUSE_MS);
   }
 }
 
-function isTie(votes: readonly Vote[], total: number): boolean {
+/** Whether a server has denied, but the silent ones could still complete a majority. */
+export function isTie(votes: readonly Vote[], total: number): boolean {
   const against = votes.filter((vote) => vote.outcome !== "granted" && !isSilent(vote));
   const isDenied = against.some(({ outcome }) => outcome === "denied");
-  return isDenied && total - against.length >= majorityOf(total);
+  return isDenied && total - against.length >= quorumSize(total);
 }
 
-const isSilent = (vote: Vote): boolean =>
-  vote.outcome === "failed" && /^(no answer within|suspected)/.test(vote.cause.message);
+const isSilent = (vote: Vote): boolean => vote.outcome === "failed" && vote.reason !== undefined;

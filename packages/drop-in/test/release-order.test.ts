@@ -8,7 +8,7 @@ const releases: Record<string, (held: Held) => PromiseLike<unknown>> = {
   "a release during an extension": (held) => Promise.allSettled([held.extend(), held.release()]),
 };
 
-describe.concurrent.each(subjects)("$name", ({ name, ours }) => {
+describe.concurrent.each(subjects)("$name", ({ ours }) => {
   it.for(Object.entries(releases))("`quit` does not overtake %s", async ([, release], test) => {
     const { server, client } = await startServer(test);
     const held = await ours([client], 60_000)("a");
@@ -16,8 +16,7 @@ describe.concurrent.each(subjects)("$name", ({ name, ours }) => {
     test.expect(await server.command("KEYS", "*")).toEqual([]);
   });
 
-  const most = name.endsWith("Mutex") ? 3 : 2;
-  it(`a lock and its release take at most ${most} commands`, async (test) => {
+  it("a lock and its release take two commands", async (test) => {
     const { server, client } = await startServer(test);
     const acquire = ours([client], 60_000);
     await (await acquire("a")).release();
@@ -25,7 +24,6 @@ describe.concurrent.each(subjects)("$name", ({ name, ours }) => {
     await (await acquire("a")).release();
     const counts = (await client.info("commandstats")).matchAll(/cmdstat_eval\w*:calls=(\d+)/g);
     const commands = [...counts].reduce((sum, [, calls]) => sum + Number(calls), 0);
-    test.expect(commands).toBeGreaterThan(1);
-    test.expect(commands).toBeLessThanOrEqual(most);
+    test.expect(commands).toBe(2);
   });
 });

@@ -1,32 +1,49 @@
-import { CORE_OPTIONS, readReplies, repeatWhileTied, startTimer } from "@redlatch/drop-in";
 import {
-  acquire,
   type Broadcast,
   type BuildCall,
-  type CallOptions,
-  isRedlockError,
-  type LeaseState,
+  Claim,
+  type Settings as CoreSettings,
+  type FailedVote,
   lossReason,
   majorityAnswer,
-  type Primitive,
+  type NodeGroup,
   type RedisNode,
-  Redlock,
+  type RedlockError,
+  roundTimeoutMs,
   runOnAllNodes,
   type Vote,
-} from "./core.ts";
+} from "@redlatch/core/internal";
+import {
+  attempt,
+  CORE_SETTINGS,
+  Failure,
+  groupNodes,
+  type Lease,
+  repeatWhileTied,
+  startTimer,
+  takeOver,
+  toCoreSettings,
+  type WaitForVotes,
+} from "@redlatch/drop-in";
 import type { Settings } from "./options.ts";
-import { orderRemovals } from "./order-removals.ts";
-import { type HolderPrimitive, toTakeOver } from "./primitives/primitive.ts";
+import { OrderedNode } from "./ordered-node.ts";
+import type { HolderPrimitive } from "./primitives/primitive.ts";
+import { settleSplitVote } from "./split-vote.ts";
 
 /** Holds a lock under one identifier, with a lease of the core. Rejects with a server's error if too few answer. */
 export class Holder {
-  readonly #redlock: Redlock;
-  readonly #servers: number;
+  readonly #nodeGroup: NodeGroup;
   readonly #primitive: HolderPrimitive;
   readonly #settings: Settings;
+  readonly #coreSettings: CoreSettings;
   readonly #onLost: (cause: unknown) => void;
-  #isAcquiring = false;
-  #lease: LeaseState | undefined;
+  /** How many tasks are trying to get the lock. */
+  #attempts = 0;
+  /** An attempt without a token, until it is decided. Its undo would delete the lock of another attempt. */
+  #attemptWithoutToken: Promise<unknown> | undefined;
+  #lease: Lease | undefined;
+  /** Whether a lock was acquired, and no release has succeeded since. Its key may outlive its lease. */
+  #isUnreleased = false;
   #lateRefresh: NodeJS.Timeout | undefined;
 
   constructor(
@@ -35,61 +52,56 @@ export class Holder {
     settings: Settings,
     onLost: (cause: unknown) => void,
   ) {
-    const { lockTimeout: ttlMs, refreshInterval } = settings;
-    const autoExtend = refreshInterval > 0 && refreshInterval <= ttlMs;
-    const ordered = nodes.map((node) =>
-      orderRemovals(node, primitive.remove(node, NO_TOKEN, 0).script.lua),
+    const { lockTimeout, refreshInterval } = settings;
+    const autoExtend = refreshInterval > 0 && refreshInterval <= lockTimeout;
+    this.#nodeGroup = groupNodes(
+      nodes.map((node) => new OrderedNode(node, primitive.remove(node, NO_TOKEN, 0).script.lua)),
     );
-    this.#servers = nodes.length;
-    this.#primitive = { ...primitive, extendAt: refreshInterval / ttlMs };
+    this.#primitive = primitive;
     this.#settings = settings;
+    this.#coreSettings = toCoreSettings(lockTimeout, CORE_SETTINGS.driftFactor, autoExtend);
     this.#onLost = onLost;
-    this.#redlock = new Redlock(ordered, { ...CORE_OPTIONS, ttlMs, autoExtend });
-    // Without a listener, each lock would print a warning.
-    this.#redlock.on("nodeFailed", () => {});
-    this.#redlock.on("lost", ({ error }) => {
-      const lease = this.#lease;
-      if (error !== lease?.notice.loss || !lease.extender.isAutomatic) return;
-      const leftMs = lease.deadline.monotonicMs - performance.now();
-      if (leftMs >= 1 && lease.deadline.wallMs <= Date.now()) this.#resume(lease, leftMs);
-      else this.#lose(error);
-    });
   }
 
   /** Whether it neither has the lock nor tries to get it. */
   get isIdle(): boolean {
-    return !this.#isAcquiring && (this.#lease?.deadline.monotonicMs ?? 0) <= performance.now();
+    return this.#attempts === 0 && (this.#lease?.deadline.monotonicMs ?? 0) <= performance.now();
   }
 
-  /** Attempts once to get the lock. */
-  acquire(): Promise<boolean> {
-    return this.#start(async () => {
-      const lease = await this.#decide(this.#primitive, { isTry: true });
-      let isConfirmed = false;
-      try {
-        isConfirmed = (await this.#primitive.confirm(lease)) && lease.remainingMs() > 0;
-        return isConfirmed ? lease : undefined;
-      } finally {
-        if (!isConfirmed) this.#withdraw(lease);
-      }
-    });
+  /**
+   * Attempts once to get the lock.
+   *
+   * @param isSecret - Whether no other lock object can have the identifier.
+   */
+  acquire(isSecret: boolean): Promise<boolean> {
+    const { nodes } = this.#nodeGroup;
+    const isAlone = isSecret && this.#attempts === 0 && !this.#isUnreleased;
+    let withoutToken = isAlone ? this.#primitive.withoutToken?.() : undefined;
+    const attemptOnce = (waitForVotes: WaitForVotes): Promise<Lease | Failure> => {
+      const primitive = withoutToken;
+      // After a split vote, new tokens show competitors that this holder gives way.
+      withoutToken = undefined;
+      return primitive
+        ? this.#attemptAtOnce(primitive, waitForVotes)
+        : this.#attemptAndConfirm(waitForVotes);
+    };
+    const limitMs = roundTimeoutMs(nodes, this.#coreSettings);
+    return this.#start(() => settleSplitVote(attemptOnce, nodes.length, limitMs));
   }
 
   /** Takes over a lock that another process has acquired with the same identifier. */
-  takeOver(): Promise<boolean> {
-    return this.#start(async () => {
-      const lease = await this.#decide(toTakeOver(this.#primitive));
-      // Restores it on servers that have lost it.
-      if (lease.nodeGroup.nodes.length > 1) lease.extender.extend().catch(() => {});
-      return lease;
-    });
+  async takeOver(): Promise<boolean> {
+    const isHeld = await this.#start(() => takeOver(this.#createClaim(NO_TOKEN.value)));
+    // Restores it on servers that have lost it.
+    if (isHeld && this.#nodeGroup.nodes.length > 1) this.#lease?.extend();
+    return isHeld;
   }
 
   /** Lets the lock expire by itself. */
   stopRefresh(): void {
     clearTimeout(this.#lateRefresh);
     this.#lateRefresh = undefined;
-    if (this.#lease) letGo(this.#lease);
+    this.#lease?.letGo();
   }
 
   /** Ends the lock, even after its lease: another process may have refreshed it. */
@@ -100,60 +112,96 @@ export class Holder {
     // A server that asks for the text of an earlier script would run it after the removal.
     lease?.lock.claim.writeOptions.abort(RELEASED);
     const round = this.#run(this.#primitive.remove, lease);
-    const error = (await round.until(lossReason)) === "unreachable" && findFailure(round.votes);
+    const vote = (await round.until(lossReason)) === "unreachable" && findFailure(round.votes);
     // After a timeout, the lock ends when the servers answer, or when it expires.
-    if (!error || error.message.startsWith("no answer within")) return;
-    // The lock is still there, so no other task may use this holder.
-    this.#lease ??= lease;
-    throw error;
+    if (vote && vote.reason !== "timeout") {
+      // The lock is still there, so no other task may use this holder.
+      this.#lease ??= lease;
+      throw vote.cause;
+    }
+    // Another task may have acquired it meanwhile.
+    this.#isUnreleased = this.#lease !== undefined;
   }
 
-  async #start(request: () => Promise<LeaseState | undefined>): Promise<boolean> {
-    this.#isAcquiring = true;
+  /** Requests a lease until the servers have decided, for at most `lockTimeout`. */
+  async #start(request: () => Promise<Lease | Failure>): Promise<boolean> {
+    const { lockTimeout, refreshInterval } = this.#settings;
+    this.#attempts++;
     try {
-      const lease = await request();
-      if (!lease?.remainingMs()) return false;
+      const result = await repeatWhileTied(request, this.#nodeGroup.nodes.length, lockTimeout);
+      if (result instanceof Failure) {
+        // Programs know the errors of their driver.
+        const vote = findFailure(result.votes);
+        if (vote) throw vote.cause;
+        return false;
+      }
+      if (!result.remainingMs()) return false;
       this.stopRefresh();
-      this.#lease = lease;
-      if (!lease.extender.isAutomatic) letGoAfterRepairs(lease);
-      if (this.#settings.refreshInterval > this.#settings.lockTimeout) this.#refreshLate();
+      this.#hold(result);
+      if (refreshInterval > lockTimeout) this.#refreshLate();
       return true;
-    } catch (error) {
-      // Programs know the errors of their driver.
-      const cause = isRedlockError(error) ? findFailure(error.votes) : error;
-      if (cause) throw cause;
-      return false;
     } finally {
-      this.#isAcquiring = false;
+      this.#attempts--;
     }
   }
 
-  /** Attempts until the servers have decided, for at most `lockTimeout`. */
-  #decide(primitive: Primitive, options?: { isTry: boolean }): Promise<LeaseState> {
-    const attempt = () => this.#attempt(primitive, options);
-    return repeatWhileTied(attempt, this.#servers, this.#settings.lockTimeout);
+  async #attemptAtOnce(
+    primitive: HolderPrimitive,
+    waitForVotes: WaitForVotes,
+  ): Promise<Lease | Failure> {
+    const claim = this.#createClaim(this.#settings.identifier, primitive);
+    const result = attemptWithOthers(claim, waitForVotes);
+    this.#attemptWithoutToken = result;
+    try {
+      return await result;
+    } finally {
+      this.#attemptWithoutToken = undefined;
+    }
   }
 
-  #attempt(
-    primitive: Primitive,
-    { isTry = false, ...options }: CallOptions & { isTry?: boolean } = {},
-  ): Promise<LeaseState> {
-    const { engine, settings } = this.#redlock["~open"]({ waitMs: 0, ...options });
-    return acquire(engine, primitive, settings, { isTry });
-  }
-
-  #withdraw(lease: LeaseState): void {
-    lease.release();
+  async #attemptAndConfirm(waitForVotes: WaitForVotes): Promise<Lease | Failure> {
+    const { confirm, ignoresToken, remove } = this.#primitive;
+    if (this.#attemptWithoutToken) await this.#attemptWithoutToken;
+    const claim = this.#createClaim(CORE_SETTINGS.random.token());
+    const lease = await attemptWithOthers(claim, waitForVotes);
+    if (lease instanceof Failure || !confirm) return lease;
+    const confirmed = await confirm(lease);
+    if (confirmed === lease) return lease;
+    lease.letGo();
+    claim.release();
     // Some servers may have replaced the token already.
-    if (!this.#primitive.ignoresToken) this.#run(this.#primitive.remove, lease);
+    if (!ignoresToken) this.#run(remove, lease);
+    return confirmed;
   }
 
-  #run(build: BuildCall, lease?: LeaseState): Broadcast {
-    const { engine, settings } = this.#redlock["~open"]();
+  #createClaim(value: string, primitive = this.#primitive, settings = this.#coreSettings): Claim {
+    return new Claim(this.#nodeGroup, settings, primitive, { value, fence: undefined });
+  }
+
+  #run(build: BuildCall, lease?: Lease): Broadcast {
     const contents = lease?.lock.claim ?? NO_TOKEN;
-    return runOnAllNodes(engine.nodeGroup, settings, (node) =>
+    const settings = this.#coreSettings;
+    return runOnAllNodes(this.#nodeGroup, settings, (node) =>
       build(node, contents, settings.ttlMs),
     );
+  }
+
+  #hold(lease: Lease): void {
+    this.#lease = lease;
+    this.#isUnreleased = true;
+    if (lease.extender.isAutomatic) lease.watch((error) => this.#onLeaseLost(lease, error));
+  }
+
+  async #onLeaseLost(ended: Lease, error: RedlockError): Promise<void> {
+    const leftMs = ended.deadline.monotonicMs - performance.now();
+    if (leftMs < 1 || ended.deadline.wallMs > Date.now()) return this.#lose(error);
+    // Only the wall clock has ended the lease. The servers know whether the machine has slept or the clock was set.
+    const settings = { ...this.#coreSettings, nodeTimeoutMs: leftMs };
+    const result = await takeOver(this.#createClaim(NO_TOKEN.value, this.#primitive, settings));
+    // Meanwhile the lock may have been released, or its refreshes stopped.
+    if (!ended.extender.isAutomatic) return;
+    if (result instanceof Failure) this.#lose(result.createError());
+    else this.#hold(result);
   }
 
   /** A refresh after `lockTimeout` finds the lock only if another process has kept it alive. */
@@ -163,53 +211,34 @@ export class Holder {
       const answer = await round.until(majorityAnswer);
       if (this.#lateRefresh !== timer) return;
       if (answer === "yes") this.#refreshLate();
-      else this.#lose(answer === "no" ? undefined : findFailure(round.votes));
+      else this.#lose(answer === "no" ? undefined : findFailure(round.votes)?.cause);
     }, this.#settings.refreshInterval);
     this.#lateRefresh = timer;
     // In Jest's jsdom a timer is a number.
     timer.unref?.();
   }
 
-  /** Only the wall clock has ended the lease. The servers know whether the machine has slept or the clock was set. */
-  async #resume(ended: LeaseState, leftMs: number): Promise<void> {
-    const attempt = this.#attempt(toTakeOver(this.#primitive), { nodeTimeoutMs: leftMs });
-    let failure: unknown;
-    const lease = await attempt.catch((error) => {
-      failure = error;
-      return undefined;
-    });
-    // Meanwhile the lock may have been released, or its refreshes stopped.
-    if (ended.extender.isAutomatic) {
-      this.#lease = lease;
-      if (!lease) this.#lose(failure);
-    } else if (lease) letGo(lease);
-  }
-
+  /** Its callers are async, so what the program throws there is an unhandled rejection. */
   #lose(cause: unknown): void {
     this.#lease = undefined;
-    // What the program throws there is an unhandled rejection.
-    (async () => this.#onLost(cause))();
+    this.#onLost(cause);
   }
+}
+
+/**
+ * Lets the tasks that begin together prepare their attempts first, and then write them back to back. A write costs more
+ * CPU time if the server has gone to sleep since the last one.
+ */
+async function attemptWithOthers(
+  claim: Claim,
+  waitForVotes: WaitForVotes,
+): Promise<Lease | Failure> {
+  await undefined;
+  return await attempt(claim, waitForVotes);
 }
 
 const NO_TOKEN = { value: "no token", fence: undefined };
 const RELEASED = new Error("released");
 
-/** Ends a lease and leaves its keys. */
-function letGo(lease: LeaseState): void {
-  lease.extender.stop();
-  try {
-    lease.handOver();
-  } catch {
-    // It has ended already.
-  }
-}
-
-/** Programs may never release a lock without refreshes. Its lease must not stay in memory until it expires. */
-async function letGoAfterRepairs(lease: LeaseState): Promise<void> {
-  await lease.nodeGroup.background.work.wait().then(readReplies);
-  letGo(lease);
-}
-
-const findFailure = (votes: readonly Vote[]): Error | undefined =>
-  votes.find((vote) => vote.outcome === "failed")?.cause;
+const findFailure = (votes: readonly Vote[]): FailedVote | undefined =>
+  votes.find((vote) => vote.outcome === "failed");

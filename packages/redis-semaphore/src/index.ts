@@ -1,10 +1,9 @@
 export { LostLockError, TimeoutError } from "./errors.ts";
-export { Lock } from "./lock.ts";
+export { Lock, type LockLostCallback, type LockOptions } from "./lock.ts";
 export { Mutex, RedlockMutex } from "./mutex.ts";
 export {
   defaultTimeoutOptions,
-  type LockLostCallback,
-  type LockOptions,
+  type IdentifierOptions,
   type RedisClient,
   type TimeoutOptions,
 } from "./options.ts";

@@ -1,21 +1,30 @@
 import { HiddenField } from "@redlatch/drop-in";
-import { TimeoutError } from "./errors.ts";
+import { type LostLockError, TimeoutError } from "./errors.ts";
 import { Locker, type LockKind } from "./locker.ts";
-import { type LockOptions, resolveOptions } from "./options.ts";
+import { type IdentifierOptions, resolveOptions, type TimeoutOptions } from "./options.ts";
+
+/** Called with the lock as `this`. */
+export type LockLostCallback = (this: Lock, error: LostLockError) => void;
+
+export interface LockOptions extends TimeoutOptions, IdentifierOptions {
+  /** Called when the lock is lost while it is refreshed. The default throws, which is an unhandled rejection. */
+  onLockLost?: LockLostCallback;
+}
 
 const locker = new HiddenField<Locker>();
 
 /** The methods of all locks. */
 export abstract class Lock {
   /** @internal */
-  constructor(kind: LockKind, options?: LockOptions) {
+  constructor(kind: LockKind, options: LockOptions = {}) {
+    const { onLockLost = throwLoss } = options;
     const settings = resolveOptions(options);
-    locker.set(this, new Locker(kind, settings, (error) => settings.onLockLost.call(this, error)));
+    locker.set(this, new Locker(kind, settings, (error) => onLockLost.call(this, error)));
   }
 
   /** Names this holder on the servers. */
   get identifier(): string {
-    return locker.get(this).settings.identifier;
+    return locker.get(this).readIdentifier();
   }
 
   /** Whether the lock was acquired, and neither released nor lost since. */
@@ -54,4 +63,8 @@ export abstract class Lock {
   stopRefresh(): void {
     locker.get(this).stopRefresh();
   }
+}
+
+function throwLoss(error: LostLockError): never {
+  throw error;
 }

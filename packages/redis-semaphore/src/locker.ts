@@ -1,5 +1,5 @@
+import { CancellableWait, type RedisNode, systemClock } from "@redlatch/core/internal";
 import { type CallScript, createNodes } from "@redlatch/drop-in";
-import { CancellableWait, type RedisNode, systemClock } from "./core.ts";
 import { LostLockError } from "./errors.ts";
 import { Holder } from "./holder.ts";
 import type { RedisClient, Settings } from "./options.ts";
@@ -14,7 +14,7 @@ export interface LockKind {
   readonly clients: RedisClient | RedisClient[];
   /** Whether tasks that share a lock object can hold the lock at the same time. */
   readonly isShared: boolean;
-  createPrimitive(key: string, identifier: string, timeoutMs: number): HolderPrimitive;
+  createPrimitive(key: string, identifier: string, settings: Settings): HolderPrimitive;
 }
 
 /** The bounds of the random delay that keeps competitors from splitting the servers again, in milliseconds. */
@@ -34,19 +34,29 @@ export class Locker {
   /** Those that have acquired the lock and neither released nor lost it since. The last one is at the end. */
   readonly #acquired = new Set<Holder>();
   #isAcquiredExternally: boolean;
+  /** Whether the program has neither chosen nor read the identifier, so that no other lock object can have it. */
+  #isIdentifierSecret: boolean;
   readonly #onLost: (error: LostLockError) => void;
 
   constructor(kind: LockKind, settings: Settings, onLost: (error: LostLockError) => void) {
+    const { clients } = kind;
     this.kind = kind;
-    this.#isRedlock = Array.isArray(kind.clients);
+    this.#isRedlock = Array.isArray(clients);
     this.settings = settings;
     this.#isAcquiredExternally = settings.acquiredExternally;
+    this.#isIdentifierSecret = !settings.isIdentifierChosen;
     this.#onLost = onLost;
-    this.#nodes = createNodes([kind.clients].flat(), callScript);
+    this.#nodes = createNodes(Array.isArray(clients) ? clients : [clients], callScript);
   }
 
   get isAcquired(): boolean {
     return this.#acquired.size > 0;
+  }
+
+  /** Returns the identifier for the program, which may pass it to other lock objects. */
+  readIdentifier(): string {
+    this.#isIdentifierSecret = false;
+    return this.settings.identifier;
   }
 
   async tryAcquire(signal?: AbortSignal): Promise<boolean> {
@@ -55,13 +65,18 @@ export class Locker {
       this.settings.acquireTimeout,
       signal || undefined,
     );
-    const acquiring = this.#isAcquiredExternally ? this.#attempt("takeOver") : this.#poll(wait);
-    const holder = await acquiring.finally(() => wait.end());
-    if (!holder) return false;
-    this.#isAcquiredExternally = false;
-    this.#acquired.delete(holder);
-    this.#acquired.add(holder);
-    return true;
+    try {
+      const holder = await (this.#isAcquiredExternally
+        ? this.#attempt("takeOver")
+        : this.#poll(wait));
+      if (!holder) return false;
+      this.#isAcquiredExternally = false;
+      this.#acquired.delete(holder);
+      this.#acquired.add(holder);
+      return true;
+    } finally {
+      wait.end();
+    }
   }
 
   async release(): Promise<void> {
@@ -114,18 +129,20 @@ export class Locker {
   async #attempt(method: "acquire" | "takeOver"): Promise<Holder | undefined> {
     if (this.#nodes.length === 0) return undefined;
     const holder = this.#findHolder();
-    return (await this.#unlessUnreachable(holder[method]())) ? holder : undefined;
+    return (await this.#unlessUnreachable(holder[method](this.#isIdentifierSecret)))
+      ? holder
+      : undefined;
   }
 
   /** Finds a holder that is idle, or creates one. Its identifier is the first one that is free. */
   #findHolder(): Holder {
     const { key, isShared, createPrimitive } = this.kind;
-    const { identifier, lockTimeout } = this.settings;
+    const { identifier } = this.settings;
     const known = this.#holders.find((holder) => !isShared || holder.isIdle);
     if (known) return known;
     const number = this.#holders.length + 1;
     const name = number === 1 ? identifier : `${identifier}:${number}`;
-    const primitive = createPrimitive(key, name, lockTimeout);
+    const primitive = createPrimitive(key, name, this.settings);
     const holder = new Holder(this.#nodes, primitive, this.settings, (cause) =>
       this.#lose(holder, cause),
     );

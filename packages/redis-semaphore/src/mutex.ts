@@ -1,7 +1,7 @@
 import { checkClient, checkClients, checkKey } from "./arguments.ts";
-import { Lock } from "./lock.ts";
+import { Lock, type LockOptions } from "./lock.ts";
 import type { LockKind } from "./locker.ts";
-import type { LockOptions, RedisClient } from "./options.ts";
+import type { RedisClient } from "./options.ts";
 import { createMutex } from "./primitives/mutex.ts";
 
 /** A lock with one holder at a time, on one server. */

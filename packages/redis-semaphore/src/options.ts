@@ -1,7 +1,5 @@
 import { randomUUID } from "node:crypto";
 import { LONGEST_DELAY_MS, subdivide } from "@redlatch/drop-in";
-import type { LostLockError } from "./errors.ts";
-import type { Lock } from "./lock.ts";
 
 /** A client of ioredis, or another one with these two methods. */
 export interface RedisClient {
@@ -9,9 +7,6 @@ export interface RedisClient {
   evalsha(...args: never[]): unknown;
   readonly options?: object;
 }
-
-/** Called with the lock as `this`. */
-export type LockLostCallback = (this: Lock, error: LostLockError) => void;
 
 /** Times in milliseconds. */
 export interface TimeoutOptions {
@@ -27,7 +22,8 @@ export interface TimeoutOptions {
   refreshInterval?: number;
 }
 
-export interface LockOptions extends TimeoutOptions {
+/** How a holder is named on the servers. */
+export interface IdentifierOptions {
   /** @deprecated Use `identifier` and `acquiredExternally: true`. */
   externallyAcquiredIdentifier?: string;
   /** @deprecated Use `identifier`. */
@@ -36,8 +32,6 @@ export interface LockOptions extends TimeoutOptions {
   identifier?: string;
   /** The lock is held already under this `identifier`: `acquire` takes it over. */
   acquiredExternally?: true;
-  /** Called when the lock is lost while it is refreshed. The default throws, which is an unhandled rejection. */
-  onLockLost?: LockLostCallback;
 }
 
 /** The defaults of all locks. A program may change them. */
@@ -62,12 +56,13 @@ const DEFAULT_REFRESH_AT = 0.8;
 /** All options, with defaults filled in. */
 export interface Settings extends Required<TimeoutOptions> {
   readonly identifier: string;
+  /** Whether the program has chosen it, so that other objects and processes may have it, too. */
+  readonly isIdentifierChosen: boolean;
   readonly acquiredExternally: boolean;
-  readonly onLockLost: LockLostCallback;
 }
 
 /** Checks the options and fills in the defaults. */
-export function resolveOptions(options: LockOptions = {}): Settings {
+export function resolveOptions(options: TimeoutOptions & IdentifierOptions): Settings {
   const { identifier, acquiredExternally, externallyAcquiredIdentifier, identifierSuffix } =
     options;
   if (identifier !== undefined && (!identifier || typeof identifier !== "string"))
@@ -82,7 +77,6 @@ export function resolveOptions(options: LockOptions = {}): Settings {
     acquireAttemptsLimit = defaultTimeoutOptions.acquireAttemptsLimit,
     retryInterval = defaultTimeoutOptions.retryInterval,
     refreshInterval = lockTimeout * DEFAULT_REFRESH_AT,
-    onLockLost = throwLoss,
   } = options;
   return {
     // Redis takes whole milliseconds. Programs pass strings, too, from environment variables.
@@ -92,8 +86,8 @@ export function resolveOptions(options: LockOptions = {}): Settings {
     retryInterval: Math.max(0, Number(retryInterval) || 0),
     refreshInterval: toRefreshInterval(Number(refreshInterval), Number(lockTimeout)),
     identifier: identifier || externallyAcquiredIdentifier || createIdentifier(identifierSuffix),
+    isIdentifierChosen: Boolean(identifier || externallyAcquiredIdentifier),
     acquiredExternally: Boolean(acquiredExternally || externallyAcquiredIdentifier),
-    onLockLost,
   };
 }
 
@@ -110,7 +104,3 @@ function toRefreshInterval(givenMs: number, lockTimeout: number): number {
 
 const createIdentifier = (suffix: string | undefined): string =>
   suffix ? `${randomUUID()}-${suffix}` : randomUUID();
-
-function throwLoss(error: LostLockError): never {
-  throw error;
-}

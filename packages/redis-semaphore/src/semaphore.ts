@@ -1,7 +1,7 @@
 import { checkClient, checkClients, checkKey, checkNumber } from "./arguments.ts";
-import { Lock } from "./lock.ts";
+import { Lock, type LockOptions } from "./lock.ts";
 import type { LockKind } from "./locker.ts";
-import type { LockOptions, RedisClient } from "./options.ts";
+import type { RedisClient } from "./options.ts";
 import { createSemaphore } from "./primitives/semaphore.ts";
 
 /** A lock with up to `limit` holders at a time, on one server. */
@@ -61,8 +61,8 @@ function semaphoreKind(
     key: `semaphore:${key}`,
     clients,
     isShared: true,
-    createPrimitive: (fullKey, identifier, timeoutMs) =>
-      createSemaphore(fullKey, readKeyPrefix(clients), limit, nameMembers(identifier), timeoutMs),
+    createPrimitive: (fullKey, identifier, settings) =>
+      createSemaphore(fullKey, readKeyPrefix(clients), limit, nameMembers(identifier), settings),
   };
 }
 

@@ -1,21 +1,22 @@
-import { isRedlockError } from "@redlatch/core";
+import { majorityAnswer, type Tally } from "@redlatch/core/internal";
 import {
   type CallScript,
-  findHolding,
+  Failure,
   Holding,
-  resolveCallSettings,
   retry,
-  type ScriptClient,
-  ServerList,
+  type ServerList,
+  toCoreSettings,
   toKeys,
 } from "@redlatch/drop-in";
-import { Lock } from "./lock.ts";
 import { LockError } from "./lock-error.ts";
-import { DEFAULTS, type LockOptions, type Settings } from "./options.ts";
-import type { Redlock } from "./redlock.ts";
+import type { Settings } from "./options.ts";
+
+/* What `redlock` 4 does with the keys of a lock: its retries, and its errors. */
 
 /** The shortest TTL of a lock, in milliseconds. */
 const SHORTEST_MS = 10;
+
+export const toTtlMs = (ttl: number): number => Math.max(SHORTEST_MS, Math.ceil(ttl));
 
 /** Uses a callback, because node-redis 2 and 3 return no promises. */
 export const callScript: CallScript = (client, method, script, keyCount, args) =>
@@ -26,73 +27,41 @@ export const callScript: CallScript = (client, method, script, keyCount, args) =
     else client.evalsha(script, [keyCount, ...args], callback);
   });
 
-const currentServers = (redlock: Redlock): ServerList =>
-  ServerList.of(redlock, redlock.servers as ScriptClient[]);
+interface Success {
+  readonly holding: Holding;
+  readonly attempts: number;
+}
 
-export async function acquire(
-  redlock: Redlock,
-  resource: string | string[],
+export function acquireKeys(
+  servers: ServerList,
+  resources: string[],
   ttl: number,
-  options?: LockOptions,
-): Promise<Lock> {
-  const resources = [resource].flat();
-  const settings = resolveCallSettings(DEFAULTS, redlock, withoutNaN(options));
-  const { driftFactor, retryCount } = settings;
-  // A lock on nothing is always free.
-  if (resources.length === 0)
-    return new Lock(redlock, resources, "", Date.now() + toTtlMs(ttl), 1, retryCount - 1);
-  const servers = currentServers(redlock);
-  const acquisition = servers.startAcquisition({ ttlMs: toTtlMs(ttl), driftFactor });
-  try {
-    const attempt = () => Holding.attempt(servers, toKeys(resources), acquisition);
-    const { holding, attempts } = await attemptAll(resources, settings, attempt);
-    const { value, expiration } = holding;
-    const lock = new Lock(redlock, resources, value, expiration, attempts, retryCount - attempts);
-    Lock.setHolding(lock, holding);
-    return lock;
-  } catch (error) {
-    await acquisition.undone(error as Error);
-    throw error;
-  }
+  settings: Settings,
+): Promise<Success> {
+  const coreSettings = toCoreSettings(toTtlMs(ttl), settings.driftFactor);
+  const attempt = () => Holding.attempt(servers, toKeys(resources), coreSettings);
+  return attemptAll(resources, settings, attempt);
 }
 
-export async function extend(redlock: Redlock, lock: Lock, ttl: number): Promise<Lock> {
-  if (lock.expiration < Date.now()) {
-    const message = `Cannot extend lock on resource "${lock.resource}" because the lock has already expired.`;
-    throw new LockError(message, 0);
-  }
-  if (lock.resource.length === 0) {
-    lock.expiration = Date.now() + toTtlMs(ttl);
-    return lock;
-  }
-  const holding = currentHolding(redlock, lock);
-  const settings = resolveCallSettings(DEFAULTS, redlock);
-  await attemptAll(lock.resource, settings, () => holding.extend(toTtlMs(ttl)));
-  lock.expiration = holding.expiration;
-  return lock;
+export const extendKeys = (
+  holding: Holding,
+  resource: string,
+  ttl: number,
+  settings: Settings,
+): Promise<Success> => attemptAll(resource, settings, () => holding.extend(toTtlMs(ttl)));
+
+/** @throws LockError unless a majority has had the keys, and has deleted them. */
+export async function releaseKeys(holding: Holding, resource: string): Promise<void> {
+  if ((await holding.release(isDeletedByMajority)).isReleased) return;
+  throw new LockError(`Unable to fully release the lock on resource "${resource}".`);
 }
 
-export async function release(redlock: Redlock, lock: Lock): Promise<void> {
-  const holding = currentHolding(redlock, lock);
-  lock.expiration = 0;
-  if (holding.keys.length === 0) return;
-  const { outcome } = await holding.release({ detectsExpiry: true });
-  if (outcome === "released") return;
-  throw new LockError(`Unable to fully release the lock on resource "${lock.resource}".`);
+/** Undefined while that depends on the missing votes. */
+function isDeletedByMajority(tally: Tally): boolean | undefined {
+  if (tally.failed >= tally.nodes / 2) return false;
+  const answer = majorityAnswer(tally);
+  return answer && answer === "yes";
 }
-
-function currentHolding(redlock: Redlock, lock: Lock): Holding {
-  const { resource, value, expiration } = lock;
-  const fields = { keys: toKeys([resource].flat()), value: `${value}`, expiration };
-  const holding = findHolding(Lock.findHolding(lock), currentServers(redlock), fields);
-  Lock.setHolding(lock, holding);
-  return holding;
-}
-
-/** In a call, `redlock` 4 takes NaN for a missing option. */
-const withoutNaN = (options: LockOptions | undefined): LockOptions | undefined =>
-  options &&
-  Object.fromEntries(Object.entries(options).filter(([, value]) => !Number.isNaN(value)));
 
 /**
  * Repeats an attempt until it succeeds, and counts.
@@ -102,17 +71,11 @@ const withoutNaN = (options: LockOptions | undefined): LockOptions | undefined =
 async function attemptAll(
   resource: string | string[],
   settings: Settings,
-  attempt: () => Promise<Holding>,
-): Promise<{ holding: Holding; attempts: number }> {
+  attempt: () => Promise<Holding | Failure>,
+): Promise<Success> {
   let failures = 0;
-  try {
-    const holding = await retry(attempt, settings, () => failures++);
-    return { holding, attempts: failures + 1 };
-  } catch (cause) {
-    if (!isRedlockError(cause)) throw cause;
-    const message = `Exceeded ${settings.retryCount} attempts to lock the resource "${resource}".`;
-    throw new LockError(message, failures, { cause });
-  }
+  const result = await retry(attempt, settings, () => failures++);
+  if (!(result instanceof Failure)) return { holding: result, attempts: failures + 1 };
+  const message = `Exceeded ${settings.retryCount} attempts to lock the resource "${resource}".`;
+  throw new LockError(message, failures, { cause: result.createError() });
 }
-
-const toTtlMs = (ttl: number): number => Math.max(SHORTEST_MS, Math.ceil(ttl));

@@ -35,3 +35,8 @@ export const DEFAULTS: Settings = {
   retryDelay: 200,
   retryJitter: 100,
 };
+
+/** In a call, `redlock` 4 takes NaN for a missing option. */
+export const withoutNaN = (options: LockOptions | undefined): LockOptions | undefined =>
+  options &&
+  Object.fromEntries(Object.entries(options).filter(([, value]) => !Number.isNaN(value)));

@@ -1,11 +1,71 @@
 import { EventEmitter } from "node:events";
-import { resolveSettings, type ScriptClient, ServerList } from "@redlatch/drop-in";
+import {
+  findHolding,
+  type Holding,
+  resolveCallSettings,
+  resolveSettings,
+  type ScriptClient,
+  ServerList,
+  toKeys,
+} from "@redlatch/drop-in";
 import Bluebird from "bluebird";
 import type { BluebirdPromise, Disposer } from "./bluebird.ts";
-import { Lock } from "./lock.ts";
 import { LockError } from "./lock-error.ts";
-import { acquire, callScript, extend, release } from "./operations.ts";
-import { DEFAULTS, type LockOptions } from "./options.ts";
+import { acquireKeys, callScript, extendKeys, releaseKeys, toTtlMs } from "./operations.ts";
+import { DEFAULTS, type LockOptions, withoutNaN } from "./options.ts";
+
+/** A lock that is held until `expiration`. */
+class Lock {
+  redlock: Redlock;
+  /** All resources. An array, although the type, which is that of `@types/redlock`, says something else. */
+  resource: string;
+  /** What the keys of the lock contain. With it, another process can make a `Lock` to extend or release this one. */
+  value: string | null;
+  /** In milliseconds since the epoch. 0 after the lock was released. */
+  expiration: number;
+  attempts: number;
+  attemptsRemaining: number | undefined;
+  #holding: Holding | undefined;
+
+  constructor(
+    redlock: Redlock,
+    resource: string | string[],
+    value: string | null,
+    expiration: number,
+    attempts: number,
+    attemptsRemaining?: number,
+  ) {
+    this.redlock = redlock;
+    this.resource = resource as string;
+    this.value = value;
+    this.expiration = expiration;
+    this.attempts = attempts;
+    this.attemptsRemaining = attemptsRemaining;
+  }
+
+  /**
+   * What this process knows of a lock. Not in a WeakMap, which would keep each lock in memory for long.
+   *
+   * @internal
+   */
+  static findHolding(lock: Lock): Holding | undefined {
+    return #holding in lock ? lock.#holding : undefined;
+  }
+
+  /** @internal */
+  static setHolding(lock: Lock, holding: Holding): void {
+    if (#holding in lock) lock.#holding = holding;
+  }
+
+  unlock(callback?: Redlock.Callback<void>): BluebirdPromise<void> {
+    return this.redlock.unlock(this, callback);
+  }
+
+  /** Extends this lock, and resolves with it. */
+  extend(ttl: number, callback?: Redlock.Callback<Lock>): BluebirdPromise<Lock> {
+    return this.redlock.extend(this, ttl, callback);
+  }
+}
 
 /**
  * Locks on one or several independent Redis servers, with the methods of `redlock` 4.
@@ -13,7 +73,7 @@ import { DEFAULTS, type LockOptions } from "./options.ts";
  * Emits `clientError` when a server fails. You need not listen.
  */
 export class Redlock extends EventEmitter {
-  // Otherwise it would depend on the build, as the core has a class of this name, too.
+  // Otherwise it would depend on the build.
   static override readonly name: string = "Redlock";
   static readonly Lock: typeof Lock = Lock;
   static readonly LockError: typeof LockError = LockError;
@@ -44,8 +104,8 @@ export class Redlock extends EventEmitter {
    * replies, although the type, which is that of `@types/redlock`, says something else.
    */
   quit(callback?: Redlock.Callback<void>): BluebirdPromise<void> {
-    const { background } = ServerList.of(this, this.servers as ScriptClient[]);
-    const replies = background.close().then(() => Promise.all(this.servers.map(quitClient)));
+    const closed = currentServers(this).close();
+    const replies = closed.then(() => Promise.all(this.servers.map(quitClient)));
     return settle(replies as Promise<never>, callback);
   }
 
@@ -116,6 +176,65 @@ export class Redlock extends EventEmitter {
   extend(lock: Lock, ttl: number, callback?: Redlock.Callback<Lock>): BluebirdPromise<Lock> {
     return settle(extend(this, lock, ttl), callback);
   }
+}
+
+async function acquire(
+  redlock: Redlock,
+  resource: string | string[],
+  ttl: number,
+  options?: LockOptions,
+): Promise<Lock> {
+  const resources = toArray(resource);
+  const settings = resolveCallSettings(DEFAULTS, redlock, withoutNaN(options));
+  const { retryCount } = settings;
+  // A lock on nothing is always free.
+  if (resources.length === 0)
+    return new Lock(redlock, resources, "", Date.now() + toTtlMs(ttl), 1, retryCount - 1);
+  const { holding, attempts } = await acquireKeys(
+    currentServers(redlock),
+    resources,
+    ttl,
+    settings,
+  );
+  const { value, expiration } = holding;
+  const lock = new Lock(redlock, resources, value, expiration, attempts, retryCount - attempts);
+  Lock.setHolding(lock, holding);
+  return lock;
+}
+
+async function extend(redlock: Redlock, lock: Lock, ttl: number): Promise<Lock> {
+  if (lock.expiration < Date.now()) {
+    const message = `Cannot extend lock on resource "${lock.resource}" because the lock has already expired.`;
+    throw new LockError(message, 0);
+  }
+  if (lock.resource.length === 0) {
+    lock.expiration = Date.now() + toTtlMs(ttl);
+    return lock;
+  }
+  const holding = currentHolding(redlock, lock);
+  await extendKeys(holding, lock.resource, ttl, resolveCallSettings(DEFAULTS, redlock));
+  lock.expiration = holding.expiration;
+  return lock;
+}
+
+async function release(redlock: Redlock, lock: Lock): Promise<void> {
+  const holding = currentHolding(redlock, lock);
+  lock.expiration = 0;
+  if (holding.keys.length > 0) await releaseKeys(holding, lock.resource);
+}
+
+const toArray = (resource: string | string[]): string[] =>
+  Array.isArray(resource) ? [...resource] : [resource];
+
+const currentServers = (redlock: Redlock): ServerList =>
+  ServerList.of(redlock, redlock.servers as ScriptClient[]);
+
+function currentHolding(redlock: Redlock, lock: Lock): Holding {
+  const { resource, value, expiration } = lock;
+  const fields = { keys: toKeys(toArray(resource)), value: `${value}`, expiration };
+  const holding = findHolding(Lock.findHolding(lock), currentServers(redlock), fields);
+  Lock.setHolding(lock, holding);
+  return holding;
 }
 
 /** Passes a result to a promise of Bluebird, and to `callback` if that is a function. */

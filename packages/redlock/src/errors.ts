@@ -1,4 +1,4 @@
-import type { RedlockError } from "@redlatch/core";
+import type { RedlockError } from "@redlatch/core/internal";
 import type { ExecutionStats } from "./stats.ts";
 
 /** An operation was not confirmed by a majority of the servers. `attempts` says what each of them answered. */

@@ -1,5 +1,5 @@
-import { isRedlockError, type Vote } from "@redlatch/core";
-import { majorityOf, type RetrySettings, retry, type ServerList } from "@redlatch/drop-in";
+import { quorumSize, type Vote } from "@redlatch/core/internal";
+import { Failure, type RetrySettings, retry, type ServerList } from "@redlatch/drop-in";
 import { createExecutionError, ResourceLockedError } from "./errors.ts";
 import type { Client, ExecutionStats } from "./stats.ts";
 
@@ -16,19 +16,16 @@ export async function execute<Result extends Voted>(
   servers: ServerList,
   resources: readonly string[],
   settings: RetrySettings,
-  operation: () => Promise<Result>,
+  operation: () => Promise<Result | Failure>,
 ): Promise<{ result: Result; attempts: Promise<ExecutionStats>[] }> {
   const attempts: Promise<ExecutionStats>[] = [];
-  const note = ({ votes }: Voted): void => {
+  const note = (votes: readonly Vote[]): void => {
     attempts.push(Promise.resolve(createStats(servers, votes, resources.length)));
   };
-  try {
-    const result = await retry(operation, settings, note);
-    note(result);
-    return { result, attempts };
-  } catch (error) {
-    throw isRedlockError(error) ? createExecutionError(error, attempts) : error;
-  }
+  const result = await retry(operation, settings, note);
+  if (result instanceof Failure) throw createExecutionError(result.createError(), attempts);
+  note(result.votes);
+  return { result, attempts };
 }
 
 function createStats(
@@ -36,7 +33,8 @@ function createStats(
   votes: readonly Vote[],
   resources: number,
 ): ExecutionStats {
-  const { clients, nodes } = servers;
+  const { clients } = servers;
+  const { nodes } = servers.nodeGroup;
   const votesFor = new Set<Client>();
   const votesAgainst = new Map<Client, Error>();
   for (const vote of votes) {
@@ -46,7 +44,7 @@ function createStats(
     else votesAgainst.set(client, reportRefusal(servers, resources));
   }
   const membershipSize = nodes.length;
-  return { membershipSize, quorumSize: majorityOf(membershipSize), votesFor, votesAgainst };
+  return { membershipSize, quorumSize: quorumSize(membershipSize), votesFor, votesAgainst };
 }
 
 function reportRefusal({ onFailure }: ServerList, resources: number): Error {

@@ -1,6 +1,5 @@
 export { ExecutionError, ResourceLockedError } from "./errors.ts";
-export { Lock } from "./lock.ts";
-export { Redlock as default } from "./redlock.ts";
+export { Lock, Redlock as default } from "./redlock.ts";
 export type { RedlockAbortSignal } from "./renewal.ts";
 export type { Settings } from "./settings.ts";
 export type { ClientExecutionResult, ExecutionResult, ExecutionStats } from "./stats.ts";

@@ -1,17 +1,18 @@
 import { EventEmitter } from "node:events";
-import { QuorumUnreachableError } from "@redlatch/core";
+import { lossReason, QuorumUnreachableError, type Tally } from "@redlatch/core/internal";
 import {
   type CallScript,
+  Failure,
   findHolding,
   Holding,
   resolveCallSettings,
   resolveSettings,
   ServerList,
+  toCoreSettings,
   toKeys,
 } from "@redlatch/drop-in";
 import { ExecutionError } from "./errors.ts";
 import { execute } from "./execute.ts";
-import { Lock } from "./lock.ts";
 import { type RedlockAbortSignal, Renewal } from "./renewal.ts";
 import { DEFAULTS, type Settings } from "./settings.ts";
 import type { Client, ExecutionResult, ExecutionStats, ScriptClient } from "./stats.ts";
@@ -25,13 +26,62 @@ const callScript: CallScript = (client, method, script, keyCount, args) =>
 /** What `using` runs under the lock. */
 type Routine<Value> = (signal: RedlockAbortSignal) => Promise<Value>;
 
+/** A lock that is held until `expiration`. */
+export class Lock {
+  readonly redlock: Redlock;
+  readonly resources: string[];
+  /** What the keys of the lock contain. With it, another process can make a `Lock` to extend or release this one. */
+  readonly value: string;
+  readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
+  /** In milliseconds since the epoch. 0 after the lock was released or extended. */
+  expiration: number;
+  #holding: Holding | undefined;
+
+  constructor(
+    redlock: Redlock,
+    resources: string[],
+    value: string,
+    attempts: ReadonlyArray<Promise<ExecutionStats>>,
+    expiration: number,
+  ) {
+    this.redlock = redlock;
+    this.resources = resources;
+    this.value = value;
+    this.attempts = attempts;
+    this.expiration = expiration;
+  }
+
+  /**
+   * What this process knows of a lock. Not in a WeakMap, which would keep each lock in memory for long.
+   *
+   * @internal
+   */
+  static findHolding(lock: Lock): Holding | undefined {
+    return #holding in lock ? lock.#holding : undefined;
+  }
+
+  /** @internal */
+  static setHolding(lock: Lock, holding: Holding): void {
+    if (#holding in lock) lock.#holding = holding;
+  }
+
+  async release(): Promise<ExecutionResult> {
+    return this.redlock.release(this);
+  }
+
+  /** Resolves with a new lock that replaces this one. */
+  async extend(duration: number): Promise<Lock> {
+    return this.redlock.extend(this, duration);
+  }
+}
+
 /**
  * Locks on one or several independent Redis servers, with the methods of `redlock` 5.
  *
  * Emits `error` for each server that refuses or fails. You need not listen.
  */
 export class Redlock extends EventEmitter {
-  // Otherwise it would depend on the build, as the core has a class of this name, too.
+  // Otherwise it would depend on the build.
   static override readonly name: string = "Redlock";
   readonly clients: Set<Client>;
   readonly settings: Settings;
@@ -55,7 +105,7 @@ export class Redlock extends EventEmitter {
 
   /** Waits for unanswered commands, for up to a second, and then quits all clients. */
   async quit(): Promise<void> {
-    await ServerList.of(this, this.clients).background.close();
+    await ServerList.of(this, this.clients).close();
     await Promise.all(Array.from(this.clients, (client) => client.quit()));
   }
 
@@ -72,17 +122,11 @@ export class Redlock extends EventEmitter {
     const ttlMs = toTtlMs(duration);
     if (resources.length === 0) return new Lock(this, resources, "", [], Date.now() + ttlMs);
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
-    const { driftFactor } = resolved;
     const servers = ServerList.of(this, this.clients);
-    const acquisition = servers.startAcquisition({ ttlMs, driftFactor });
-    try {
-      const attempt = () => Holding.attempt(servers, toKeys(resources), acquisition);
-      const { result, attempts } = await execute(servers, resources, resolved, attempt);
-      return createLock(this, resources, result, attempts);
-    } catch (error) {
-      await acquisition.undone(error as Error);
-      throw error;
-    }
+    const coreSettings = toCoreSettings(ttlMs, resolved.driftFactor);
+    const attempt = () => Holding.attempt(servers, toKeys(resources), coreSettings);
+    const { result, attempts } = await execute(servers, resources, resolved, attempt);
+    return createLock(this, resources, result, attempts);
   }
 
   /**
@@ -97,9 +141,9 @@ export class Redlock extends EventEmitter {
     if (keys.length === 0) return { attempts: [] };
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const { attempts } = await execute(servers, keys, resolved, async () => {
-      const release = await holding.release({ detectsExpiry: false });
-      if (release.outcome !== "unreachable" || holding.hasExpired) return release;
-      throw new QuorumUnreachableError(keys, release.votes, servers.nodes.length);
+      const release = await holding.release(isAnsweredByMajority);
+      if (release.isReleased || holding.hasExpired) return release;
+      return Failure.of(new QuorumUnreachableError(keys, release.votes, servers.clients.length));
     });
     return { attempts };
   }
@@ -156,7 +200,7 @@ export class Redlock extends EventEmitter {
         `The duration must exceed automaticExtensionThreshold (${automaticExtensionThreshold}) by at least 100 ms, got ${duration}.`,
       );
     const lock = await this.acquire(resources, duration, { ...settings, ...resolved });
-    const renewal = new Renewal(lock, ttlMs, resolved);
+    const renewal = new Renewal(lock, ttlMs, resolved, (held) => Lock.findHolding(held)?.lease);
     try {
       return await routine(renewal.signal);
     } finally {
@@ -164,6 +208,12 @@ export class Redlock extends EventEmitter {
       await renewal.release().catch(() => {});
     }
   }
+}
+
+/** A server that has answered a release is rid of the keys, whether it had them or not. */
+function isAnsweredByMajority(tally: Tally): boolean | undefined {
+  const reason = lossReason(tally);
+  return reason && reason === "held";
 }
 
 function currentHolding(redlock: Redlock, lock: Lock): Holding {

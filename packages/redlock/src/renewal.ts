@@ -1,7 +1,6 @@
-import { isRedlockError } from "@redlatch/core";
-import { startTimer, subdivide } from "@redlatch/drop-in";
+import { isRedlockError } from "@redlatch/core/internal";
+import { type Lease, startTimer, subdivide } from "@redlatch/drop-in";
 import { createExecutionError } from "./errors.ts";
-import { Lock } from "./lock.ts";
 import type { Settings } from "./settings.ts";
 
 /** Aborts when the lock is lost. Then `error` says why. */
@@ -13,24 +12,38 @@ const EXTEND_AT = 1 / 4;
 /** The shortest time between two extensions, in milliseconds. */
 const SHORTEST_PAUSE_MS = 20;
 
-/** Keeps the lock of `using` extended. Calls only its public methods, which subclasses and tests may have replaced. */
-export class Renewal {
+/** The public members of a lock. Subclasses and tests may have replaced them. */
+interface Renewable<Lock> {
+  readonly expiration: number;
+  extend(durationMs: number): Promise<Lock>;
+  release(): Promise<unknown>;
+}
+
+/** Keeps the lock of `using` extended. */
+export class Renewal<Lock extends Renewable<Lock>> {
   readonly #controller = new AbortController();
   readonly signal: RedlockAbortSignal = this.#controller.signal;
   readonly #durationMs: number;
   /** How long before its expiration the lock is extended. */
   readonly #marginMs: number;
+  readonly #findLease: (lock: Lock) => Lease | undefined;
   #lock: Lock;
-  #leaseSignal: AbortSignal | undefined;
+  #lease: Lease | undefined;
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
-  constructor(lock: Lock, durationMs: number, settings: Settings) {
+  constructor(
+    lock: Lock,
+    durationMs: number,
+    settings: Settings,
+    findLease: (lock: Lock) => Lease | undefined,
+  ) {
     const validityMs = durationMs * (1 - settings.driftFactor);
     const untilThresholdMs = validityMs - (settings.automaticExtensionThreshold || 0);
     const intervalMs = Math.max(untilThresholdMs, SHORTEST_PAUSE_MS);
     this.#marginMs = validityMs - subdivide(intervalMs, durationMs * EXTEND_AT);
     this.#durationMs = durationMs;
+    this.#findLease = findLease;
     this.#lock = lock;
     this.#watch(lock);
   }
@@ -49,10 +62,9 @@ export class Renewal {
   #watch(lock: Lock): void {
     this.#lock = lock;
     this.#schedule(this.#leftMs - this.#marginMs);
-    this.#leaseSignal?.removeEventListener("abort", this.#onLeaseLost);
-    this.#leaseSignal = Lock.findHolding(lock)?.signal;
-    this.#leaseSignal?.addEventListener("abort", this.#onLeaseLost);
-    if (this.#leaseSignal?.aborted) this.#onLeaseLost();
+    this.#lease?.watch(undefined);
+    this.#lease = this.#findLease(lock);
+    this.#lease?.watch((error) => this.#abort(createExecutionError(error, [])));
   }
 
   #schedule(delayMs: number): void {
@@ -68,14 +80,11 @@ export class Renewal {
       if (lock && !this.#isStopped) this.#watch(lock);
     } catch (error) {
       // A lease reports its own loss.
-      if (this.#leaseSignal) return;
+      if (this.#lease) return;
       const isLost = this.#leftMs <= 0 || isRedlockError((error as Error)?.cause, "LEASE_LOST");
       if (isLost) this.#abort(error as Error);
     }
   }
-
-  readonly #onLeaseLost = (): void =>
-    this.#abort(createExecutionError(this.#leaseSignal?.reason, []));
 
   #abort(error: Error): void {
     if (this.#isStopped) return;

@@ -43,13 +43,14 @@ end
 `;
 
 export const MUTEX_ACQUIRE: Script = /* @__PURE__ */ script(
-  "c2e43e2de9c0bfe467753e70defb4b78db34c43b",
+  "2ffd2ff81e7c2b1e1a1d798bccdd4eeb7dadb98f",
   `local key = KEYS[1]
 local token, timeout = ARGV[1], ARGV[2]
 if redis.call('SET', key, token, 'PX', timeout, 'NX') then return 1 end
 local holder = redis.call('GET', key)
-if holder == token then return 'again' end
-return 'held -1 ' .. holder
+if holder ~= token then return 'held -1 ' .. holder end
+redis.call('PEXPIRE', key, timeout)
+return 'again'
 `,
 );
 

@@ -1,4 +1,4 @@
-import type { BuildCall, Script } from "../core.ts";
+import type { BuildCall, Script } from "@redlatch/core/internal";
 import {
   MUTEX_ACQUIRE,
   MUTEX_REFRESH,
@@ -6,13 +6,15 @@ import {
   MUTEX_RESTORE,
   MUTEX_UNDO,
 } from "../lua/scripts.generated.ts";
-import { describeKey, type HolderPrimitive } from "./primitive.ts";
+import type { Settings } from "../options.ts";
+import { createPrimitive, type HolderPrimitive } from "./primitive.ts";
 
 /**
- * A key whose value is the identifier. An attempt sets it to a token of its own, which the first extension replaces.
- * Attempts and even processes can have the same identifier, so the undo of one would delete the lock of another.
+ * A key whose value is the identifier. Attempts and even processes can have the same identifier, so the undo of one
+ * would delete the lock of another. An attempt therefore sets the key to a token of its own, which the first extension
+ * replaces. That takes a second round trip, which `withoutToken` saves.
  */
-export function createMutex(key: string, identifier: string): HolderPrimitive {
+export function createMutex(key: string, identifier: string, settings: Settings): HolderPrimitive {
   const build =
     (script: Script): BuildCall =>
     (_, { value }, ms) => ({
@@ -21,13 +23,14 @@ export function createMutex(key: string, identifier: string): HolderPrimitive {
       args: [value, `${ms}`, identifier],
       sendsText: true,
     });
-  return {
-    ...describeKey(key),
+  const mutex: HolderPrimitive = createPrimitive(key, settings, {
     acquire: build(MUTEX_ACQUIRE),
-    confirm: (lease) => lease.extender.extend().then(() => true),
     extend: build(MUTEX_REFRESH),
     repair: build(MUTEX_RESTORE),
     release: build(MUTEX_UNDO),
     remove: build(MUTEX_REMOVE),
-  };
+    confirm: (lease) => lease.extend(),
+    withoutToken: () => ({ ...mutex, ignoresToken: true, release: mutex.remove }),
+  });
+  return mutex;
 }

@@ -1,34 +1,48 @@
-import type { BuildCall, LeaseState, Primitive } from "../core.ts";
+import type { BuildCall, Primitive } from "@redlatch/core/internal";
+import type { Failure, Lease } from "@redlatch/drop-in";
 import { PING } from "../lua/scripts.generated.ts";
+import type { Settings } from "../options.ts";
 
-/** The lock of one holder, in the data format of redis-semaphore. */
-export interface HolderPrimitive extends Primitive {
-  /** Completes an attempt that a majority has granted. Resolves with whether it has the lock. */
-  confirm(lease: LeaseState): Promise<boolean>;
+/** What differs between the kinds of locks. */
+export interface Commands extends Pick<Primitive, "acquire" | "extend" | "repair" | "release"> {
   /**
    * Deletes the holder's entries, even if another process has written them. It is a single command, so later commands
    * cannot overtake it.
    */
   readonly remove: BuildCall;
+  /** Completes an attempt that a majority has granted, if that is not enough. */
+  readonly confirm?: ((lease: Lease) => Promise<Lease | Failure>) | undefined;
+  /** The form of an attempt that writes the identifier at once. Its undo deletes any lock with that identifier. */
+  readonly withoutToken?: (() => HolderPrimitive) | undefined;
 }
 
-type Description = Omit<Primitive, "acquire" | "extend" | "repair" | "release">;
+/** The lock of one holder, in the data format of redis-semaphore. */
+export interface HolderPrimitive extends Primitive, Commands {}
+
+const NONE: readonly string[] = [];
 
 /** Other processes may release the lock and tell nobody. So it has no queue or line, and each attempt asks the servers. */
-export const describeKey = (key: string): Description => ({
-  key,
-  resources: [key],
-  channels: [],
-  queues: [],
-  lines: [],
-  capacity: 1,
-  read: () => ({ script: PING, keys: [key], args: [] }),
-});
-
-/** Takes a lock over by refreshing it. If that fails, it stays with its holder. */
-export const toTakeOver = (primitive: Primitive): Primitive => ({
-  ...primitive,
-  acquire: primitive.extend,
-  release: primitive.read,
-  ignoresToken: true,
-});
+export function createPrimitive(
+  key: string,
+  { refreshInterval, lockTimeout }: Settings,
+  { acquire, extend, repair, release, remove, confirm, withoutToken }: Commands,
+): HolderPrimitive {
+  return {
+    key,
+    resources: [key],
+    channels: NONE,
+    queues: NONE,
+    lines: NONE,
+    capacity: 1,
+    extendAt: refreshInterval / lockTimeout,
+    ignoresToken: release === remove,
+    read: () => ({ script: PING, keys: [key], args: NONE }),
+    acquire,
+    extend,
+    repair,
+    release,
+    remove,
+    confirm,
+    withoutToken,
+  };
+}

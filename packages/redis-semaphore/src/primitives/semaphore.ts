@@ -1,12 +1,13 @@
 import {
   type BuildCall,
   isComplete,
-  type LeaseState,
   quorumSize,
+  ResourceHeldError,
   runOnAllNodes,
   type Script,
   type Vote,
-} from "../core.ts";
+} from "@redlatch/core/internal";
+import { Failure, type Lease } from "@redlatch/drop-in";
 import {
   SEMAPHORE_ADD,
   SEMAPHORE_LIST,
@@ -14,7 +15,8 @@ import {
   SEMAPHORE_REMOVE,
   SEMAPHORE_RESTORE,
 } from "../lua/scripts.generated.ts";
-import { describeKey, type HolderPrimitive } from "./primitive.ts";
+import type { Settings } from "../options.ts";
+import { createPrimitive, type HolderPrimitive } from "./primitive.ts";
 
 /**
  * The members of a holder in a semaphore: one for each of its permits.
@@ -24,22 +26,22 @@ import { describeKey, type HolderPrimitive } from "./primitive.ts";
  * majority. The last of several holders to do so finds all others, and withdraws if they are too many.
  *
  * @param keyPrefix - Begins all keys that the driver sends.
- * @param timeoutMs - Also decides when the members of redis-semaphore expire, so not even a repair may use less.
  */
 export function createSemaphore(
   key: string,
   keyPrefix: string,
   limit: number,
   members: readonly string[],
-  timeoutMs: number,
+  settings: Settings,
 ): HolderPrimitive {
   const keys = [key, timeoutsKey(key, keyPrefix)];
-  const args = [`${timeoutMs}`, `${limit}`, ...members];
+  // It also decides when the members of redis-semaphore expire, so not even a repair may use less.
+  const args = [`${settings.lockTimeout}`, `${limit}`, ...members];
   const build =
     (script: Script, sendsText = true): BuildCall =>
     () => ({ script, keys, args, sendsText });
 
-  async function isWithinLimit({ nodeGroup, settings, lock }: LeaseState): Promise<boolean> {
+  async function isWithinLimit({ nodeGroup, settings, lock }: Lease): Promise<boolean> {
     const total = nodeGroup.nodes.length;
     if (total === 1) return true;
     const lists: string[][] = [];
@@ -62,16 +64,18 @@ export function createSemaphore(
     });
   }
 
-  return {
-    ...describeKey(key),
-    ignoresToken: true,
+  const remove = build(SEMAPHORE_REMOVE);
+  return createPrimitive(key, settings, {
     acquire: build(SEMAPHORE_ADD, false),
-    confirm: isWithinLimit,
     extend: build(SEMAPHORE_REFRESH),
     repair: build(SEMAPHORE_RESTORE),
-    release: build(SEMAPHORE_REMOVE),
-    remove: build(SEMAPHORE_REMOVE),
-  };
+    release: remove,
+    remove,
+    async confirm(lease) {
+      if ((await isWithinLimit(lease)) && lease.remainingMs()) return lease;
+      return new Failure("RESOURCE_HELD", [], () => new ResourceHeldError([key]));
+    },
+  });
 }
 
 /**

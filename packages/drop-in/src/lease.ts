@@ -1,0 +1,87 @@
+import {
+  BaseLease,
+  type Broadcast,
+  type Claim,
+  deadlineAfter,
+  decideVerdict,
+  type Instant,
+  isRedlockError,
+  type RedlockError,
+  readClocks,
+  receivedVotes,
+  remainingMs,
+  systemClock,
+  type Vote,
+  type VotesByNode,
+} from "@redlatch/core/internal";
+import { Failure } from "./failure.ts";
+
+/**
+ * A lock that is held. It has a timer only while somebody watches it: some programs never release their locks, and those
+ * must not stay in memory until they expire.
+ */
+export class Lease extends BaseLease {
+  #votes: Readonly<VotesByNode> = [];
+  #onLoss: ((error: RedlockError) => void) | undefined;
+
+  /**
+   * Returns a lease if a majority has granted a claim, and some of its validity is left.
+   *
+   * @param start - A moment before the commands of the round were sent.
+   */
+  static ifWon(claim: Claim, round: Broadcast, start: Instant): Lease | undefined {
+    if (decideVerdict(round.tally) !== "won") return undefined;
+    const { settings, primitive, value } = claim;
+    const deadline = deadlineAfter(start, settings.ttlMs, settings.driftFactor);
+    const leftMs = remainingMs(deadline, readClocks(systemClock));
+    if (leftMs <= 0) return undefined;
+    claim.hold();
+    const lock = { token: value, owner: undefined, claim, deadline, heldSince: start };
+    const lease = new Lease(lock, settings, primitive.resources, leftMs);
+    lease.#votes = round.votesByNode;
+    return lease;
+  }
+
+  /** The votes on the acquisition, or on the last extension. */
+  get votes(): readonly Vote[] {
+    return receivedVotes(this.#votes);
+  }
+
+  /** Attempts once to extend the lease. */
+  async extend(ttlMs?: number): Promise<this | Failure> {
+    try {
+      await this.extender.extend(ttlMs);
+      return this;
+    } catch (error) {
+      if (isRedlockError(error)) return Failure.of(error);
+      throw error;
+    }
+  }
+
+  /** Calls `onLoss` when the lease is lost, in place of an earlier function. With `autoExtend`, begins to extend it. */
+  watch(onLoss: ((error: RedlockError) => void) | undefined): void {
+    this.#onLoss = onLoss;
+    if (this.notice.loss) this.afterLoss();
+    else this.schedule();
+  }
+
+  /** Ends the lease, and leaves its keys on the servers. */
+  letGo(): void {
+    if (this.state === "held") this.end("released");
+    this.extender.stop();
+    this.lock.claim.letGo();
+  }
+
+  override renew(deadline: Instant, votes: Readonly<VotesByNode>): void {
+    this.#votes = votes;
+    super.renew(deadline, votes);
+  }
+
+  protected startTimer(delayMs: number, callback: () => void): (() => void) | undefined {
+    return this.#onLoss && systemClock.after(delayMs, callback, true);
+  }
+
+  protected afterLoss(): void {
+    this.#onLoss?.(this.notice.loss as RedlockError);
+  }
+}
