@@ -106,7 +106,7 @@ export const ACQUIRING: readonly Mutation[] = [
     violates: ["agreement"],
     where: "Claim.acquire",
     anchor: "requestVote(node, this.#$asked.read(node, this, 0), $options, $onVote);",
-    replacement: '$onVote(failedVote(node.name, new Error("not asked")));',
+    replacement: '$onVote({ node: node.name, outcome: "failed", cause: new Error("not asked") });',
   },
   {
     // Suspected nodes are asked if too few of the others have answered.
