@@ -23,6 +23,7 @@ import {
   startTimer,
   takeOver,
   toCoreSettings,
+  untilVerdict,
   type WaitForVotes,
 } from "@redlatch/drop-in";
 import type { Settings } from "./options.ts";
@@ -39,7 +40,7 @@ export class Holder {
   readonly #onLost: (cause: unknown) => void;
   /** How many tasks are trying to get the lock. */
   #attempts = 0;
-  /** An attempt without a token, until it is decided. Its undo would delete the lock of another attempt. */
+  /** The last attempt without a token. Others wait until it is decided, because its undo would delete their lock. */
   #attemptWithoutToken: Promise<unknown> | undefined;
   #lease: Lease | undefined;
   /** Whether a lock was acquired, and no release has succeeded since. Its key may outlive its lease. */
@@ -85,6 +86,7 @@ export class Holder {
         ? this.#attemptAtOnce(primitive, waitForVotes)
         : this.#attemptAndConfirm(waitForVotes);
     };
+    if (nodes.length === 1) return this.#start(() => attemptOnce(untilVerdict));
     const limitMs = roundTimeoutMs(nodes, this.#coreSettings);
     return this.#start(() => settleSplitVote(attemptOnce, nodes.length, limitMs));
   }
@@ -145,18 +147,11 @@ export class Holder {
     }
   }
 
-  async #attemptAtOnce(
-    primitive: HolderPrimitive,
-    waitForVotes: WaitForVotes,
-  ): Promise<Lease | Failure> {
+  #attemptAtOnce(primitive: HolderPrimitive, waitForVotes: WaitForVotes): Promise<Lease | Failure> {
     const claim = this.#createClaim(this.#settings.identifier, primitive);
     const result = attemptWithOthers(claim, waitForVotes);
     this.#attemptWithoutToken = result;
-    try {
-      return await result;
-    } finally {
-      this.#attemptWithoutToken = undefined;
-    }
+    return result;
   }
 
   async #attemptAndConfirm(waitForVotes: WaitForVotes): Promise<Lease | Failure> {

@@ -47,7 +47,7 @@ export abstract class Lock {
 
   /** Does the same as `acquire`, but resolves with false instead of throwing a TimeoutError. */
   async tryAcquire(signal?: AbortSignal): Promise<boolean> {
-    return locker.get(this).tryAcquire(signal);
+    return await locker.get(this).tryAcquire(signal);
   }
 
   /**
@@ -56,7 +56,7 @@ export abstract class Lock {
    * @throws the driver's error if the only server cannot be reached. Then the lock can be released again.
    */
   async release(): Promise<void> {
-    return locker.get(this).release();
+    await locker.get(this).release();
   }
 
   /** Lets the lock expire after `lockTimeout`. */

@@ -26,6 +26,7 @@ const callScript: CallScript = (client, method, script, keyCount, args) =>
 /** Acquires and releases for all tasks that share a lock object. */
 export class Locker {
   readonly kind: LockKind;
+  /** For the Redlock classes it is no error if too few servers can be reached. */
   readonly #isRedlock: boolean;
   readonly settings: Settings;
   readonly #nodes: readonly RedisNode[];
@@ -84,10 +85,13 @@ export class Locker {
     if (!holder) return;
     this.#acquired.delete(holder);
     this.#isAcquiredExternally = false;
-    await this.#unlessUnreachable(holder.release()).catch((error) => {
+    try {
+      await holder.release();
+    } catch (error) {
+      if (this.#isRedlock) return;
       this.#acquired.add(holder);
       throw error;
-    });
+    }
   }
 
   stopRefresh(): void {
@@ -129,9 +133,12 @@ export class Locker {
   async #attempt(method: "acquire" | "takeOver"): Promise<Holder | undefined> {
     if (this.#nodes.length === 0) return undefined;
     const holder = this.#findHolder();
-    return (await this.#unlessUnreachable(holder[method](this.#isIdentifierSecret)))
-      ? holder
-      : undefined;
+    try {
+      return (await holder[method](this.#isIdentifierSecret)) ? holder : undefined;
+    } catch (error) {
+      if (this.#isRedlock) return undefined;
+      throw error;
+    }
   }
 
   /** Finds a holder that is idle, or creates one. Its identifier is the first one that is free. */
@@ -156,10 +163,5 @@ export class Locker {
     const error = new LostLockError(message, cause ? { cause } : undefined);
     this.#acquired.delete(holder);
     this.#onLost(error);
-  }
-
-  /** For the Redlock classes it is no error if too few servers can be reached. */
-  #unlessUnreachable<Value>(answer: Promise<Value>): Promise<Value | undefined> {
-    return this.#isRedlock ? answer.catch(() => undefined) : answer;
   }
 }
