@@ -1,3 +1,6 @@
+/** The reason with which simulated callers abort. */
+export class CallerAborted extends Error {}
+
 /** An AbortSignal that counts its listeners, to find those that are left behind. */
 export class CountedSignal {
   readonly #controller = new AbortController();
@@ -26,6 +29,6 @@ export class CountedSignal {
   }
 
   abort(): void {
-    this.#controller.abort(new Error("the caller aborted"));
+    this.#controller.abort(new CallerAborted("the caller aborted"));
   }
 }

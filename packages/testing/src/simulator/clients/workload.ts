@@ -1,4 +1,5 @@
 import { isRedlockError, type LeaseHandle, type ReleaseOutcome } from "@redlatch/core";
+import { CallerAborted } from "./counted-signal.ts";
 import type { Holding } from "./holding.ts";
 import type { SimulatedClient } from "./simulated-client.ts";
 
@@ -53,9 +54,9 @@ export async function adopt(
 
 /** Errors that callers of the library have to expect. */
 function expected(client: SimulatedClient, error: unknown): void {
-  if (isRedlockError(error) || String(error).includes("the caller aborted")) return;
+  if (isRedlockError(error) || error instanceof CallerAborted) return;
   // A TTL above the limit of the restart guard.
-  if (error instanceof RangeError && error.message.includes("restartGuard.maxTtlMs")) return;
+  if (error instanceof RangeError && client.settings.restartGuard) return;
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
   client.violate("error", `${client.id} got an undocumented error: ${text}`);
 }
