@@ -4,8 +4,6 @@ import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, it } from "vitest";
 
-const source = fileURLToPath(new URL("../../../packages/core/src", import.meta.url));
-
 /** The parts of the core, from what users call down to what everything rests on. */
 const LAYERS = [
   "index.ts",
@@ -25,26 +23,30 @@ const LAYERS = [
   "runtime",
 ];
 
-const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) =>
-  file.endsWith(".ts"),
-);
+/** For each file of a package, those of its files whose values or types it imports or exports. */
+function readImports(name: string) {
+  const source = fileURLToPath(new URL(`../../../packages/${name}/src`, import.meta.url));
+  const files = readdirSync(source, { recursive: true, encoding: "utf8" });
+  const importsOf = (file: string) =>
+    ts
+      .preProcessFile(readFileSync(join(source, file), "utf8"))
+      .importedFiles.filter(({ fileName }) => fileName.startsWith("."))
+      .map(({ fileName }) => join(dirname(file), fileName));
+  return new Map(
+    files.filter((file) => file.endsWith(".ts")).map((file) => [file, importsOf(file)]),
+  );
+}
 
-/** For each file, those whose values or types it imports or exports. */
-const imports = new Map(
-  files.map((file) => {
-    const { importedFiles } = ts.preProcessFile(readFileSync(join(source, file), "utf8"));
-    return [file, importedFiles.map(({ fileName }) => join(dirname(file), fileName))];
-  }),
-);
+const coreImports = readImports("core");
 
 const layerIndex = (file: string) => LAYERS.indexOf(file.split(sep)[0]!);
 
 it("every folder of the core has a layer", () => {
-  expect(files.filter((file) => layerIndex(file) < 0)).toEqual([]);
+  expect([...coreImports.keys()].filter((file) => layerIndex(file) < 0)).toEqual([]);
 });
 
-it("files import values and types only from their own layer and from lower ones", () => {
-  const upwards = [...imports].flatMap(([file, targets]) =>
+it("files of the core import values and types only from their own layer and from lower ones", () => {
+  const upwards = [...coreImports].flatMap(([file, targets]) =>
     targets
       .filter((target) => layerIndex(target) < layerIndex(file))
       .map((target) => `${file} imports ${target}`),
@@ -52,17 +54,20 @@ it("files import values and types only from their own layer and from lower ones"
   expect(upwards).toEqual([]);
 });
 
-it("there is no import cycle, not even of types", () => {
-  const cycles: string[] = [];
-  const seen = new Set<string>();
-  function visit(file: string, path: string[]) {
-    if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" → "));
-    if (seen.has(file)) return;
-    seen.add(file);
-    for (const target of imports.get(file)!) visit(target, [...path, file]);
-  }
-  visit("index.ts", []);
-  visit("internal.ts", []);
-  expect(cycles).toEqual([]);
-  expect(seen).toEqual(new Set(files));
-});
+it.each(["core", "drop-in", "redlock", "redlock-4", "redis-semaphore"])(
+  "%s has no import cycle, not even of types, and no unused file",
+  (name) => {
+    const imports = readImports(name);
+    const cycles: string[] = [];
+    const seen = new Set<string>();
+    function visit(file: string, path: string[]) {
+      if (path.includes(file)) cycles.push([...path.slice(path.indexOf(file)), file].join(" → "));
+      if (seen.has(file)) return;
+      seen.add(file);
+      for (const target of imports.get(file)!) visit(target, [...path, file]);
+    }
+    for (const entry of ["index.ts", "internal.ts"]) if (imports.has(entry)) visit(entry, []);
+    expect(cycles).toEqual([]);
+    expect(seen).toEqual(new Set(imports.keys()));
+  },
+);
