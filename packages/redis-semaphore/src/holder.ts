@@ -128,9 +128,10 @@ export class Holder {
   /** Requests a lease until the servers have decided, for at most `lockTimeout`. */
   async #start(request: () => Promise<Lease | Failure>): Promise<boolean> {
     const { lockTimeout, refreshInterval } = this.#settings;
+    const total = this.#nodeGroup.nodes.length;
     this.#attempts++;
     try {
-      const result = await repeatWhileTied(request, this.#nodeGroup.nodes.length, lockTimeout);
+      const result = await (total === 1 ? request() : repeatWhileTied(request, total, lockTimeout));
       if (result instanceof Failure) {
         // Programs know the errors of their driver.
         const vote = findFailure(result.votes);

@@ -69,7 +69,7 @@ export class Locker {
     try {
       const holder = await (this.#isAcquiredExternally
         ? this.#attempt("takeOver")
-        : this.#poll(wait));
+        : this.#poll(wait, signal));
       if (!holder) return false;
       this.#isAcquiredExternally = false;
       this.#acquired.delete(holder);
@@ -109,7 +109,7 @@ export class Locker {
     return this.settings.retryInterval + (this.#isRedlock ? Math.random() * jitterMs : 0);
   }
 
-  async #poll(wait: CancellableWait): Promise<Holder | undefined> {
+  async #poll(wait: CancellableWait, signal?: AbortSignal): Promise<Holder | undefined> {
     const { acquireAttemptsLimit, lockTimeout } = this.settings;
     for (let attempts = 1; ; attempts++) {
       wait.throwIfStopped();
@@ -117,7 +117,7 @@ export class Locker {
       const mayRetry = (): boolean => attempts < acquireAttemptsLimit && wait.leftMs() > 0;
       const attempt = this.#attempt("acquire");
       try {
-        const holder = await wait.race(attempt);
+        const holder = await (signal ? wait.race(attempt) : attempt);
         if (holder || !mayRetry()) return holder;
       } catch (error) {
         // An aborted attempt may still get the lock.

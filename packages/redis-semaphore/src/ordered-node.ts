@@ -12,7 +12,7 @@ export class OrderedNode implements RedisNode {
   readonly #node: RedisNode;
   readonly #removalLua: string;
   /** The commands since the last removal. */
-  #unanswered = new Set<Promise<unknown>>();
+  #unanswered: Promise<unknown>[] = [];
   /** Resolves when all removals have ended. Undefined if they have. */
   #removals: Promise<unknown> | undefined;
 
@@ -26,8 +26,9 @@ export class OrderedNode implements RedisNode {
     const write = (): Promise<unknown> => this.#node.send(command, options);
     if (command[1] === this.#removalLua) return this.#remove(write);
     const answer = this.#removals?.then(write) ?? write();
-    const commands = this.#unanswered.add(answer);
-    const forget = (): boolean => commands.delete(answer);
+    const commands = this.#unanswered;
+    commands.push(answer);
+    const forget = (): unknown => commands.splice(commands.indexOf(answer), 1);
     answer.then(forget, forget);
     return answer;
   }
@@ -36,9 +37,9 @@ export class OrderedNode implements RedisNode {
     const earlier = this.#unanswered;
     const answer = write();
     let ended = answer;
-    if (earlier.size > 0 || this.#removals) {
-      this.#unanswered = new Set();
-      const repeat = (): unknown => earlier.size > 0 && Promise.allSettled(earlier).then(write);
+    if (earlier.length > 0 || this.#removals) {
+      this.#unanswered = [];
+      const repeat = (): unknown => earlier.length > 0 && Promise.allSettled(earlier).then(write);
       ended = Promise.allSettled([this.#removals, answer.then(repeat, repeat)]);
     }
     const forget = (): void => {
