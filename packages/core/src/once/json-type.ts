@@ -1,6 +1,8 @@
 /**
  * The type of a value after `JSON.stringify` and `JSON.parse`. A Date, and everything else with `toJSON`, becomes what
  * that method returns. Objects lose their methods, and `undefined` in an array becomes `null`.
+ *
+ * The type does not show that JSON loses the getters of a class.
  */
 export type Jsonified<Value> = unknown extends Value
   ? Value

@@ -18,7 +18,8 @@ import { runWork } from "./run-work.ts";
 export interface OnceOptions<KeepMs = number> extends UsingOptions {
   /**
    * How long later callers get the result, in milliseconds: an integer of at least 10. Or a function that computes it
-   * from what the work has returned. Its result is rounded down, and is at least 10.
+   * from what the work has returned. Its result is rounded down, and is at least 10. If the work takes its lease as a
+   * parameter, annotate the parameter of this function, which is `any` otherwise.
    */
   readonly keepMs: KeepMs;
   /** What the key stands for, such as a hash of the request. A call with another one does not get the result. */
