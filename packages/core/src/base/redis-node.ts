@@ -12,6 +12,9 @@ export interface SendOptions {
   /**
    * Aborts when nobody needs the reply any more. You may ignore it, because the core has its own timeout. For a
    * command that sets a lock's keys, it aborts only when those keys would have expired.
+   *
+   * After an abort, reject or stay pending: never resolve with anything but Redis' reply. This property is a getter,
+   * so a spread copy of the options does not contain it.
    */
   readonly signal: AbortSignal;
 }
