@@ -49,6 +49,13 @@ export interface SemaphoreInspection {
  * A call takes one permit, or several with the option `weight`. Each permit is a lock of its own, whose name is in
  * `lease.resources`. With `fencing`, tokens grow for each permit.
  *
+ * The name becomes the hash tag of the permits unless it contains one, so `a` and `{a}` are the same semaphore. If a
+ * stray brace makes the tag invalid, as in `}a`, a call in a Cluster asks for one permit after the other.
+ *
+ * A call with `waitMs: 0` asks the nodes once, even if other tasks of its process are ahead of it, unless the process
+ * holds all permits or is about to get them. Simultaneous calls can split the votes, so prefer `tryAcquire` and
+ * `tryUsing`, which then retry.
+ *
  * @example
  * ```ts
  * import { type Redlock, Semaphore } from "@redlatch/core";
@@ -99,7 +106,10 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
    * Changes the limit of this object, also for its calls that wait. Holders keep their permits, and nobody joins them
    * while they fill the new limit. A call that needs more permits than that waits for a larger one.
    *
-   * Other processes and objects keep their own limits. While these differ, the largest one bounds the holders.
+   * Other processes and objects keep their own limits. While these differ, the largest one bounds the holders. In a
+   * Cloudflare Worker each call counts as a process, and does not see the holders above a lowered limit.
+   *
+   * `inspect` and `forceRelease` cover the largest limit that the object has had.
    *
    * @param permits - 0 to 1,000. With 0, nobody is admitted.
    * @throws TypeError or RangeError for a wrong number.
