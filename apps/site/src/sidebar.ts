@@ -91,7 +91,6 @@ const groups: DefaultTheme.SidebarItem[] = [
       page("docs/comparison.md"),
       page("benchmarks/README.md"),
       page("ARCHITECTURE.md"),
-      { ...page("docs/decisions/README.md"), collapsed: true, items: pagesIn("docs/decisions") },
     ],
   },
   {
@@ -109,7 +108,10 @@ const groups: DefaultTheme.SidebarItem[] = [
 const isListed = ({ link }: DefaultTheme.SidebarItem): boolean =>
   groups.some(({ items }) => items?.some((item) => item.link === link));
 
-/** The groups above. The guides also contain all documents that no group names. */
+/**
+ * The groups above. The guides also contain all documents that no group names. `docs/decisions` is for maintainers, so
+ * only links and the search lead to its pages.
+ */
 export const sidebar: DefaultTheme.SidebarItem[] = groups.map(({ items = [], ...group }) => {
   const others = group.text === "Guides" ? pagesIn("docs").filter((item) => !isListed(item)) : [];
   return { ...group, items: [...items, ...others] };

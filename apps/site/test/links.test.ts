@@ -38,14 +38,15 @@ it.each(documentation)("nothing is loaded from another website: %s", (page) => {
   expect(loaded.filter((address) => !address.startsWith("data:") && !fileAt(address))).toEqual([]);
 });
 
-it("every page of docs is in the sidebar", () => {
+it("the sidebar lists every page of docs, except for the decisions", () => {
   const [sidebar = ""] = readPage("reference.html").split("<main");
   const linked = new Set(attributesOf(sidebar, "href").map(fileAt));
   const docs = readdirSync(new URL("../../../docs", import.meta.url), { recursive: true });
   const documents = docs.map(String).filter((file) => file.endsWith(".md"));
   expect(documents).toContain("fencing.md");
   const isMissing = (file: string) => !linked.has(pageOf(`docs/${file}`).replace(/md$/, "html"));
-  expect(documents.filter(isMissing)).toEqual([]);
+  const decisions = documents.filter((file) => file.startsWith("decisions/"));
+  expect(documents.filter(isMissing)).toEqual(decisions);
 });
 
 it("no page is in the sidebar twice", () => {
