@@ -4,6 +4,7 @@ import { Controller, Post, type Type } from "@nestjs/common";
 import { type AbstractHttpAdapter, NestFactory } from "@nestjs/core";
 import { ExpressAdapter } from "@nestjs/platform-express";
 import { FastifyAdapter } from "@nestjs/platform-fastify";
+import { SchedulerRegistry } from "@nestjs/schedule";
 import { Test, type TestingModuleBuilder } from "@nestjs/testing";
 import { Redlock } from "@redlatch/core";
 import { startServers } from "@redlatch/test-servers";
@@ -116,6 +117,48 @@ describe.each([
     await closed;
     expect(await redis.command("EXISTS", KEY)).toBe(0);
   });
+});
+
+const { CleanupModule, CleanupService } = await importBlock<{
+  CleanupModule: Type;
+  CleanupService: Type<{ cleanUp(signal: AbortSignal): Promise<void> }>;
+}>("cleanup.module.ts");
+
+/** Starts an instance of an application with the guide's job. The test fires its timer. */
+async function startInstance(cleanUp: () => Promise<void>) {
+  const root = { module: AppModule, imports: [CleanupModule] };
+  const options = { logger: false, abortOnError: false } as const;
+  const app = await NestFactory.createApplicationContext(root, options);
+  onTestFinished(() => app.close());
+  const [timer] = app.get(SchedulerRegistry).getCronJobs().values();
+  await timer!.stop();
+  app.get(CleanupService).cleanUp = cleanUp;
+  const redlock = app.get(Redlock);
+  await expect.poll(async () => (await redlock.inspect("cleanup")).verdict).toBe("free");
+  // Otherwise `fireOnTick` resolves before the method has ended.
+  timer!.waitForCompletion = true;
+  return { tick: () => timer!.fireOnTick() };
+}
+
+it("one of two NestJS instances does each run of the @Cron method, even if the other's timer is late", async () => {
+  const pool = await startServers(1);
+  onTestFinished(() => pool.stop());
+  const redis = pool.servers[0]!;
+  vi.stubEnv("REDIS_URLS", redis.url);
+  const cleanUp = vi.fn(async () => {});
+  const [first, second] = [await startInstance(cleanUp), await startInstance(cleanUp)];
+
+  await Promise.all([first.tick(), second.tick()]);
+  expect(cleanUp).toHaveBeenCalledTimes(1);
+
+  // The lock expires well before the next minute. The test does not wait for that.
+  expect(await redis.command("PTTL", "lock:cleanup")).toBeLessThan(45_000);
+  await redis.command("DEL", "lock:cleanup");
+
+  await second.tick();
+  expect(cleanUp).toHaveBeenCalledTimes(2);
+  await first.tick();
+  expect(cleanUp).toHaveBeenCalledTimes(2);
 });
 
 it("with the guide's overrides, a testing module takes locks without REDIS_URLS", async () => {
