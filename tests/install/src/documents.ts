@@ -8,5 +8,11 @@ export const readDocument = (path: string): string => readFileSync(join(reposito
 export function readBlocks(path: string, heading: string): string[] {
   const [, section] = readDocument(path).split(`\n## ${heading}\n`);
   if (section === undefined) throw new Error(`${path} has no heading "${heading}"`);
-  return section.split("\n## ")[0]!.match(/(?<=^```\w+\n).*?(?=^```$)/gms) ?? [];
+  return findBlocks(section.split("\n## ")[0]!);
 }
+
+/** Returns all blocks of code in the README of a package. */
+export const readPackageBlocks = (name: string): string[] =>
+  findBlocks(readDocument(`packages/${name}/README.md`));
+
+const findBlocks = (text: string): string[] => text.match(/(?<=^```\w+\n).*?(?=^```$)/gms) ?? [];

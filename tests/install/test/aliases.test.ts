@@ -1,11 +1,12 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { replacements } from "../src/build.ts";
-import { repository, version } from "../src/repository.ts";
-import { run } from "../src/run.ts";
+import { readPackageBlocks } from "../src/documents.ts";
+import { readJson, repository, version } from "../src/repository.ts";
+import { run, runLines } from "../src/run.ts";
 import { type Registry, startRegistry } from "../src/start-registry.ts";
 import { findTypeErrors } from "../src/type-check.ts";
 
@@ -119,6 +120,21 @@ it("the alias gives programs of all kinds the replacement of redis-semaphore", a
   expect(await start(project, "common.cjs")).toBe("Mutex\n");
   const programs = ["types.mts", "types.cts"].map((file) => join(project, file));
   expect(findTypeErrors(programs, { skipLibCheck: true })).toEqual([]);
+});
+
+it.each([
+  ["redlock", "redlock"],
+  ["redlock-4", "redlock"],
+  ["redis-semaphore", "redis-semaphore"],
+])("the command in the README of %s installs its packed file as %s", async (name, original) => {
+  const project = createProject({}, { "program.cjs": `require("${original}");` });
+  const file = `redlatch-${name}-${version}.tgz`;
+  cpSync(join(folder, file), join(project, file));
+  await runLines(project, readPackageBlocks(name)[0]!.replace("VERSION", version));
+  expect(readJson(project, "node_modules", original, "package.json").name).toBe(
+    `@redlatch/${name}`,
+  );
+  await start(project, "program.cjs");
 });
 
 it("overrides replace the redlock of another package", async () => {

@@ -3,9 +3,10 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { freePort, type ServerPool, startServers } from "@redlatch/test-servers";
+import { freePort, restServer, type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
-import { readBlocks, readDocument } from "../src/documents.ts";
+import { bun } from "../../runtimes/src/runtimes.ts";
+import { readBlocks, readDocument, readPackageBlocks } from "../src/documents.ts";
 import { commitBuild, copyRepository, repository, version } from "../src/repository.ts";
 import { execute, readRegistry, run, runLines } from "../src/run.ts";
 import { startRegistry } from "../src/start-registry.ts";
@@ -50,6 +51,61 @@ it("the README's first program prints its line and ends, with the packed package
   const env = { REDIS_URL: pool.servers[0]!.url };
   const printed = await execute(process.execPath, ["lock.mjs"], { cwd, env });
   expect(printed).toEqual({ stdout: FIRST_LOCK, stderr: "" });
+});
+
+/** The projects that the commands of package READMEs have created. Several READMEs have the same command. */
+const projectsByCommand = new Map<string, string>();
+
+/** Runs the first command of a package's README. The packed file saves the build that install.test.ts covers. */
+async function installAsReadmeSays(name: string): Promise<string> {
+  const command = readPackageBlocks(name)[0]!;
+  expect(command).toMatch(/^npm install --allow-git=root git\+file:\/\/\/path\/to\/redlatch\s/);
+  if (!projectsByCommand.has(command)) {
+    const project = createProject();
+    await runLines(project, command.replace("git+file:///path/to/redlatch", archive));
+    projectsByCommand.set(command, project);
+  }
+  return projectsByCommand.get(command)!;
+}
+
+const INVOICE_LOCK = "No other process can hold invoice:42 now.\n";
+
+it.each([
+  ["core", "lock.mjs", INVOICE_LOCK],
+  ["ioredis", "lock.mjs", INVOICE_LOCK],
+  ["redis", "lock.mjs", INVOICE_LOCK],
+  ["upstash", "lock.mjs", INVOICE_LOCK],
+  ["bun", "lock.mjs", INVOICE_LOCK],
+  ["driver", "lock.mjs", INVOICE_LOCK],
+  ["opentelemetry", "lock.mjs", INVOICE_LOCK],
+  ["reentrant", "nested.mjs", "The nested call has the lock, too.\n"],
+  ["testing", "lock.mjs", "held\n"],
+  ["testing", "simulate.mjs", ""],
+])(
+  "after the installation in the README of %s, its %s runs and ends",
+  async (name, file, stdout) => {
+    const cwd = await installAsReadmeSays(name);
+    const code = readPackageBlocks(name).find((block) => block.startsWith(`// ${file}\n`));
+    // All seeds of the simulation would take ten seconds.
+    writeFileSync(join(cwd, file), code!.replace("seed < 20", "seed < 1"));
+    const server = pool.servers[0]!;
+    await using rest = await restServer(server);
+    const env = {
+      REDIS_URL: server.url,
+      REDIS_URLS: server.url,
+      UPSTASH_REDIS_REST_URL: rest.url,
+      UPSTASH_REDIS_REST_TOKEN: rest.token,
+    };
+    const { program, args } = name === "bun" ? bun : { program: process.execPath, args: [] };
+    expect((await execute(program, [...args, file], { cwd, env })).stdout).toBe(stdout);
+  },
+);
+
+it("after the installation in the README of cli, its command runs a program under a lock", async () => {
+  const project = await installAsReadmeSays("cli");
+  const [setNodes, command] = readPackageBlocks("cli")[1]!.split("\n");
+  const lines = `${setNodes!.replace(/=.*/, `=${pool.servers[0]!.url}`)}\n${command}`;
+  expect(await runLines(project, lines)).toBe("No other machine runs the backup now.\n");
 });
 
 it("Yarn 4 installs the packed file, and runs the README's first program and the command", async () => {
