@@ -35,7 +35,7 @@ const listSteps = (stderr: string) => stderr.match(/^(Installing|Building)\b/gm)
 it("the README's demo works in a fresh clone with only Node and npm, and a second time", async () => {
   const { home, clone } = await createHomeWithClone();
   const runAsNewUser = await createNewUser(home);
-  const [command] = readBlocks("README.md", "Install, try and test")[1]!.split("\n");
+  const [command] = readBlocks("README.md", "Try and test")[0]!.split("\n");
   expect(command).toMatch(/^npm run demo /);
 
   const first = await runAsNewUser(clone, command!);
