@@ -8,8 +8,11 @@ import type { AnswerMessage, Answers, Order, OrderMessage } from "./messages.ts"
 const LIMIT_MS = 60_000;
 const REGISTER = fileURLToPath(new URL("../register.mjs", import.meta.url));
 const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
-/** Without this option V8 discards the compiled code of a subject while others have their turns. */
-const KEEP_CODE = "--no-flush-bytecode";
+/**
+ * Without these options V8 discards the compiled code of a subject while others have their turns: it takes a process
+ * that waits for some seconds to be idle, and frees what it can. Each trial would then measure the compiler.
+ */
+const KEEP_CODE = ["--no-flush-bytecode", "--no-memory-reducer"];
 
 /** A worker process. */
 export interface Worker {
@@ -29,7 +32,7 @@ export interface Crew extends AsyncDisposable {
 export async function startCrew(size: number): Promise<Crew> {
   const children = Array.from({ length: size }, () =>
     fork(WORKER, {
-      execArgv: [KEEP_CODE, "--import", REGISTER],
+      execArgv: [...KEEP_CODE, "--import", REGISTER],
       env: { ...process.env, NODE_OPTIONS: "" },
     }),
   );
