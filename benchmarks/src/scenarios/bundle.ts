@@ -10,7 +10,9 @@ import { sesamecareRedlock } from "../subjects/sesamecare-redlock.ts";
 import { simpleRedisMutex } from "../subjects/simple-redis-mutex.ts";
 
 /** What a program imports to use a library. */
-const IMPORTS: readonly (readonly [name: string, code: string])[] = [
+type Import = readonly [name: string, code: string];
+
+const IMPORTS: readonly Import[] = [
   [
     "Redlatch",
     `export { Redlock } from "@redlatch/core"; export { ioredisNode } from "@redlatch/ioredis"`,
@@ -23,7 +25,10 @@ const IMPORTS: readonly (readonly [name: string, code: string])[] = [
   [simpleRedisMutex.name, `export { lock } from "simple-redis-mutex"`],
 ];
 
-/** Drivers are not counted, because every program has one already. */
+/** A driver for scale. */
+const IOREDIS: Import = ["the driver ioredis alone", `export { Redis } from "ioredis"`];
+
+/** Drivers do not count for a library, because every program has one already. */
 const DRIVERS = ["ioredis", "redis", "@valkey/valkey-glide"];
 /** The folder from which the libraries are resolved. */
 const PACKAGE = fileURLToPath(new URL("../..", import.meta.url));
@@ -33,10 +38,7 @@ export const bundle: Scenario = {
   title: "Size in a bundle",
   secondsFor: () => 1,
   async run() {
-    const rows = IMPORTS.map(async ([name, code]) => {
-      const bytes = await createBundle(code);
-      return [name, ...[bytes, gzipSync(bytes)].map(({ length }) => (length / 1_000).toFixed(1))];
-    });
+    const rows = [...IMPORTS.map((entry) => createRow(entry, DRIVERS)), createRow(IOREDIS, [])];
     return {
       tables: [
         {
@@ -52,7 +54,12 @@ export const bundle: Scenario = {
   },
 };
 
-async function createBundle(code: string): Promise<Uint8Array> {
+async function createRow([name, code]: Import, external: string[]): Promise<string[]> {
+  const bytes = await createBundle(code, external);
+  return [name, ...[bytes, gzipSync(bytes)].map(({ length }) => (length / 1_000).toFixed(1))];
+}
+
+async function createBundle(code: string, external: string[]): Promise<Uint8Array> {
   const { outputFiles } = await build({
     stdin: { contents: code, resolveDir: PACKAGE },
     bundle: true,
@@ -61,7 +68,7 @@ async function createBundle(code: string): Promise<Uint8Array> {
     format: "esm",
     platform: "node",
     target: "node20",
-    external: DRIVERS,
+    external,
     logLevel: "silent",
   });
   return outputFiles[0]?.contents ?? new Uint8Array();
