@@ -55,9 +55,7 @@ export class Holder {
   ) {
     const { lockTimeout, refreshInterval } = settings;
     const autoExtend = refreshInterval > 0 && refreshInterval <= lockTimeout;
-    this.#nodeGroup = groupNodes(
-      nodes.map((node) => new OrderedNode(node, primitive.remove(node, NO_TOKEN, 0).script.lua)),
-    );
+    this.#nodeGroup = groupNodes(nodes.map((node) => new OrderedNode(node)));
     this.#primitive = primitive;
     this.#settings = settings;
     this.#coreSettings = toCoreSettings(lockTimeout, CORE_SETTINGS.driftFactor, autoExtend);
@@ -150,7 +148,7 @@ export class Holder {
 
   #attemptAtOnce(primitive: HolderPrimitive, waitForVotes: WaitForVotes): Promise<Lease | Failure> {
     const claim = this.#createClaim(this.#settings.identifier, primitive);
-    const result = attemptWithOthers(claim, waitForVotes);
+    const result = attempt(claim, waitForVotes);
     this.#attemptWithoutToken = result;
     return result;
   }
@@ -159,7 +157,7 @@ export class Holder {
     const { confirm, ignoresToken, remove } = this.#primitive;
     if (this.#attemptWithoutToken) await this.#attemptWithoutToken;
     const claim = this.#createClaim(CORE_SETTINGS.random.token());
-    const lease = await attemptWithOthers(claim, waitForVotes);
+    const lease = await attempt(claim, waitForVotes);
     if (lease instanceof Failure || !confirm) return lease;
     const confirmed = await confirm(lease);
     if (confirmed === lease) return lease;
@@ -219,18 +217,6 @@ export class Holder {
     this.#lease = undefined;
     this.#onLost(cause);
   }
-}
-
-/**
- * Lets the tasks that begin together prepare their attempts first, and then write them back to back. A write costs more
- * CPU time if the server has gone to sleep since the last one.
- */
-async function attemptWithOthers(
-  claim: Claim,
-  waitForVotes: WaitForVotes,
-): Promise<Lease | Failure> {
-  await undefined;
-  return await attempt(claim, waitForVotes);
 }
 
 const NO_TOKEN = { value: "no token", fence: undefined };

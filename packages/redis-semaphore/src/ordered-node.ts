@@ -1,4 +1,16 @@
 import type { Command, RedisNode, SendOptions } from "@redlatch/core/internal";
+import {
+  MUTEX_ACQUIRE,
+  MUTEX_REMOVE,
+  SEMAPHORE_ADD,
+  SEMAPHORE_REMOVE,
+} from "./lua/scripts.generated.ts";
+
+const isRemoval = ([, script]: Command): boolean =>
+  script === MUTEX_REMOVE.lua || script === SEMAPHORE_REMOVE.lua;
+
+const isAttempt = ([, script]: Command): boolean =>
+  script === MUTEX_ACQUIRE.lua || script === SEMAPHORE_ADD.sha;
 
 /**
  * Keeps a holder's removals in order with its other commands, even if the client is a pool of connections. Later commands
@@ -10,22 +22,23 @@ export class OrderedNode implements RedisNode {
   readonly ordered = true;
   readonly atMostOnce = false;
   readonly #node: RedisNode;
-  readonly #removalLua: string;
   /** The commands since the last removal. */
   #unanswered: Promise<unknown>[] = [];
   /** Resolves when all removals have ended. Undefined if they have. */
   #removals: Promise<unknown> | undefined;
 
-  constructor(node: RedisNode, removalLua: string) {
+  constructor(node: RedisNode) {
     this.name = node.name;
     this.#node = node;
-    this.#removalLua = removalLua;
   }
 
   send(command: Command, options: SendOptions): Promise<unknown> {
     const write = (): Promise<unknown> => this.#node.send(command, options);
-    if (command[1] === this.#removalLua) return this.#remove(write);
-    const answer = this.#removals?.then(write) ?? write();
+    if (isRemoval(command)) return this.#remove(write);
+    // Tasks that begin together prepare their attempts first, and then write them back to back. A write costs more CPU
+    // time if the server has gone to sleep since the last one.
+    const turn = this.#removals ?? (isAttempt(command) ? Promise.resolve() : undefined);
+    const answer = turn?.then(write) ?? write();
     const commands = this.#unanswered;
     commands.push(answer);
     const forget = (): unknown => commands.splice(commands.indexOf(answer), 1);
