@@ -133,6 +133,8 @@ export class Locker {
   async #attempt(method: "acquire" | "takeOver"): Promise<Holder | undefined> {
     if (this.#nodes.length === 0) return undefined;
     const holder = this.#findHolder();
+    // If another task had this holder, its place has expired. Its release must not undo this attempt.
+    if (this.kind.isShared) this.#acquired.delete(holder);
     try {
       return (await holder[method](this.#isIdentifierSecret)) ? holder : undefined;
     } catch (error) {

@@ -34,6 +34,19 @@ const differences: readonly Difference[] = [
     },
   },
   {
+    fault: "the release of an expired place frees the one that another task is just getting",
+    before: [true, true],
+    now: [true, false],
+    async observe({ Semaphore }) {
+      const client = servers.clients[0] as Redis;
+      const shared = new Semaphore(client, "a", 1, BRIEF);
+      await shared.acquire();
+      await sleep(1_100);
+      const [isAdmitted] = await Promise.all([shared.tryAcquire(), shared.release()]);
+      return [isAdmitted, await new Semaphore(client, "a", 1, BRIEF).tryAcquire()];
+    },
+  },
+  {
     fault: "two tasks that share a RedlockMutex are both admitted",
     before: [true, true],
     now: [true, false],
