@@ -136,8 +136,10 @@ it("locks do not wait for an attempt to connect that hangs at the old primary, o
   const all = await connectAll(endpoint.url);
   const before = endpoint.countConnections();
   await old.hang();
+  // Single attempts, because the random backoff of a waiting call would add up to six seconds.
+  const attempt = { nodeTimeoutMs: 500, waitMs: 0 };
   const locks = all.map(({ driver, redlock }) =>
-    redlock.using(driver, { nodeTimeoutMs: 500 }, () => {}),
+    vi.waitFor(() => redlock.using(driver, attempt, () => {}), 30_000),
   );
   await expect.poll(endpoint.countConnections).toBeGreaterThanOrEqual(before + all.length);
   endpoint.leadTo(next);
