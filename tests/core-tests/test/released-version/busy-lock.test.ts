@@ -3,7 +3,7 @@ import * as current from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { useBuilds } from "./build.ts";
-import { releasesSince } from "./releases.ts";
+import { bothOrders, type Version, withNewest } from "./releases.ts";
 
 type Core = typeof current;
 type Work = () => Promise<void>;
@@ -17,17 +17,21 @@ const WAIT_MS = 1_500;
 
 const builds = useBuilds();
 
+const load = async (version: Version): Promise<Core> =>
+  version === "current" ? current : import(pathToFileURL(builds.program(version, "core")).href);
+
 const KINDS: Record<string, (core: Core, redlock: current.Redlock, work: Work) => Promise<void>> = {
   "a lock": (_, redlock, work) => redlock.using("invoice", work),
   "a lock with a hash tag": (_, redlock, work) => redlock.using("{shop}:invoice", work),
   "a semaphore": (core, redlock, work) => new core.Semaphore(redlock, "api", 1).using(work),
 };
 
-describe.each(releasesSince("224e1bb"))("beside %s", (release) => {
+// 224e1bb has no line, and b09746d has other names for some lines.
+describe.each(withNewest("224e1bb", "b09746d"))("beside %s", (release) => {
   it.each(Object.entries(KINDS))(
     "no call of either version times out for %s at 70 percent load",
     async (_, using) => {
-      const earlier: Core = await import(pathToFileURL(builds.program(release, "core")).href);
+      const earlier = await load(release);
       const deployment = new Deployment(1);
       const processes = Array.from({ length: PROCESSES }, (_, index) => {
         const [version, core] = index % 2 === 0 ? [release, earlier] : ["current", current];
@@ -52,10 +56,7 @@ describe.each(releasesSince("224e1bb"))("beside %s", (release) => {
   );
 });
 
-describe.each(releasesSince("260c9c4e"))("beside %s", (release) => {
-  const loadEarlier = (): Promise<Core> =>
-    import(pathToFileURL(builds.program(release, "core")).href);
-
+describe.each(withNewest("260c9c4e"))("beside %s", (release) => {
   // Versions that name a line differently stand in two lines, and the pollers of one of them starve.
   it.each(["", "app:", "{app}:"])(
     "lines and channels keep their names with the client's prefix %j",
@@ -84,14 +85,14 @@ describe.each(releasesSince("260c9c4e"))("beside %s", (release) => {
       };
       const names = await collectNames(current);
       expect(names.filter((name) => name.endsWith(":<process>"))).toHaveLength(3);
-      expect(names).toEqual(await collectNames(await loadEarlier()));
+      expect(names).toEqual(await collectNames(await load(release)));
     },
   );
 
   it.each(Object.entries(KINDS))(
     "pollers of both versions get %s in the order in which they came",
     async (_, using) => {
-      const versions = [await loadEarlier(), current];
+      const versions = [await load(release), current];
       const deployment = new Deployment(1);
       const order: number[] = [];
       const calls = Array.from({ length: PROCESSES }, async (_, index) => {
@@ -107,3 +108,27 @@ describe.each(releasesSince("260c9c4e"))("beside %s", (release) => {
     },
   );
 });
+
+it.each(bothOrders(withNewest("103adcdd")))(
+  "a heavy waiter of %s is not overtaken by a light one of %s, although permits are free",
+  async (first, second) => {
+    const [heavy, light] = [await load(first), await load(second)];
+    const deployment = new Deployment(1);
+    const order: number[] = [];
+    const callers = [
+      [light, 1],
+      [heavy, 4],
+      [light, 1],
+    ] as const;
+    const calls = callers.map(async ([core, weight], index) => {
+      const redlock = deployment.redlock({}, undefined, core.Redlock);
+      await deployment.sleep(100 * index);
+      await new core.Semaphore(redlock, "api", 4).using({ weight }, () => {
+        order.push(index);
+        return deployment.sleep(500);
+      });
+    });
+    await deployment.run(Promise.all(calls));
+    expect(order).toEqual([0, 1, 2]);
+  },
+);

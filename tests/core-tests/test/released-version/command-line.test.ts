@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { TTL_MS, useDeployment } from "./deployment.ts";
-import { bothOrders, NEWEST, RELEASES, releasesSince, type Version } from "./releases.ts";
+import { bothOrders, NEWEST, type Version, withNewest } from "./releases.ts";
 
 const { builds, servers, start, urls } = useDeployment();
 
@@ -33,16 +33,13 @@ function launch(version: Version, line: string, script?: string, variables = {})
 
 const run = (...args: Parameters<typeof launch>) => launch(...args).ended;
 
-/** Each release is compared with the same help texts of this version. */
-const currentHelp = new Map<string, ReturnType<typeof run>>();
-
-it.each(RELEASES)("every command and flag of %s still exists", async (release) => {
+// The newest release has the commands and flags of all older ones.
+it.each([NEWEST])("every command and flag of %s still exists", async (release) => {
   const { stdout } = await run(release, "--help");
   const commands = stdout.split("Commands:")[1]!.match(/(?<=^ {2})(?!help)\w+/gm)!;
   expect(commands).toContain("demo");
   for (const line of ["--help", ...commands.map((command) => `${command} --help`)]) {
-    if (!currentHelp.has(line)) currentHelp.set(line, run("current", line));
-    const helps = await Promise.all([run(release, line), currentHelp.get(line)!]);
+    const helps = await Promise.all([run(release, line), run("current", line)]);
     const [released = [], current = []] = helps.map(
       (help) => help.stdout.match(/(?<=^ {2}(-\w, )?)--?[\w-]+/gm) ?? [],
     );
@@ -51,7 +48,7 @@ it.each(RELEASES)("every command and flag of %s still exists", async (release) =
   }
 });
 
-describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
   it("`run` excludes the other version, which sees the holder and gets a larger fencing token", async () => {
     const holder = launch(
       first,
@@ -111,7 +108,7 @@ describe.each(bothOrders([NEWEST]))("first %s, then %s", (first, second) => {
   });
 });
 
-it.each(bothOrders(releasesSince("b09746d")))(
+it.each(bothOrders([NEWEST]))(
   "the locks and permits of %s appear in `list` of %s",
   async (first, second) => {
     const holder = start(first, { owner: "one" });
@@ -129,7 +126,7 @@ it.each(bothOrders(releasesSince("b09746d")))(
   },
 );
 
-it.each(bothOrders(releasesSince("b09746d")))(
+it.each(bothOrders(withNewest("b09746d")))(
   "the lines of waiters of %s do not appear as locks in `list` of %s",
   async (first, second) => {
     const [holder, waiter] = [start(first), start(first)];

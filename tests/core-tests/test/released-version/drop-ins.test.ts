@@ -2,7 +2,7 @@ import { startServers } from "@redlatch/test-servers";
 import { beforeAll, describe, expect, it } from "vitest";
 import { useBuilds } from "./build.ts";
 import type { DropInCommands, DropInKind } from "./programs/drop-in-participant.ts";
-import { bothOrders, releasesSince, type Version } from "./releases.ts";
+import { bothOrders, type Version, withNewest } from "./releases.ts";
 import { type Participant, startParticipant } from "./start-participant.ts";
 
 const builds = useBuilds();
@@ -10,7 +10,7 @@ const builds = useBuilds();
 /** Enough attempts for a release to reach all servers. */
 const ATTEMPTS = 50;
 
-describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
   let one: Participant<DropInCommands>;
   let two: Participant<DropInCommands>;
   beforeAll(async () => {

@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import { restServer } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { useDeployment } from "./deployment.ts";
-import { RELEASES, releasesSince, type Version } from "./releases.ts";
+import { RELEASES, type Version, withNewest } from "./releases.ts";
 
 // Results may gain properties, so they are compared with `toMatchObject`.
 
@@ -17,45 +17,69 @@ async function run(version: Version, program: string, args = urls()) {
   return JSON.parse(stdout);
 }
 
+/** Each release is compared with the same results of this version. */
+const currentResults = new Map<string, unknown>();
+
+async function runCurrent(program: string) {
+  if (!currentResults.has(program)) currentResults.set(program, await run("current", program));
+  return currentResults.get(program);
+}
+
 it.each(RELEASES)("a program with locks gets the same results as with %s", async (release) => {
   const released = await run(release, "calls");
   expect(released["tryUsing what is free"]).toEqual({ ran: true, value: 1 });
-  expect(await run("current", "calls")).toMatchObject(released);
+  expect(await runCurrent("calls")).toMatchObject(released);
 });
 
-it.each(releasesSince("224e1bb"))(
+it.each(withNewest("224e1bb"))(
   "a program with semaphores and read-write locks gets the same results as with %s",
   async (release) => {
     const released = await run(release, "shared-lock-calls");
     expect(released["read beside a reader"]).toEqual({ ran: true, value: 1 });
-    expect(await run("current", "shared-lock-calls")).toMatchObject(released);
+    expect(await runCurrent("shared-lock-calls")).toMatchObject(released);
   },
 );
 
-it.each(releasesSince("b09746d"))(
+it.each(withNewest("b09746d"))(
   "a program with `once` gets the same results as with %s",
   async (release) => {
     const released = await run(release, "once-calls");
     expect(released["a later caller"]).toEqual({ ran: false, value: { token: "first" } });
-    expect(await run("current", "once-calls")).toMatchObject(released);
+    expect(await runCurrent("once-calls")).toMatchObject(released);
   },
 );
 
-it.each(releasesSince("b09746d"))(
+it.each(withNewest("b09746d"))(
   "a program with nested locks, waiters and a draining shutdown gets the same results as with %s",
   async (release) => {
     const released = await run(release, "waiting-calls");
     expect(released["a nested call gets its caller's lease"]).toBe(true);
-    expect(await run("current", "waiting-calls")).toMatchObject(released);
+    expect(await runCurrent("waiting-calls")).toMatchObject(released);
   },
 );
 
-it.each(RELEASES)("each adapter names its node and its keys as in %s", async (release) => {
-  const server = servers()[0]!;
-  const rest = await restServer(server, { token: "token" });
-  onTestFinished(() => rest.stop());
-  const args = [server.url, rest.url];
-  const released = await run(release, "adapter-calls", args);
-  expect(released.upstash).toMatchObject({ hasKey: 1, release: "released" });
-  expect(await run("current", "adapter-calls", args)).toMatchObject(released);
-});
+it.each(withNewest("103adcdd"))(
+  "a program with weights, its own driver and the event `notStored` gets the same results as with %s",
+  async (release) => {
+    const released = await run(release, "weight-calls");
+    expect(released).toMatchObject({
+      "the permits of a heavy call": 2,
+      "a waiter after the limit has grown": 2,
+      "the event of a value that is not stored": [[["once:map"], "RESULT_NOT_STORED"]],
+    });
+    expect(await runCurrent("weight-calls")).toMatchObject(released);
+  },
+);
+
+it.each(withNewest("56a3c34"))(
+  "each adapter names its node and its keys as in %s",
+  async (release) => {
+    const server = servers()[0]!;
+    const rest = await restServer(server, { token: "token" });
+    onTestFinished(() => rest.stop());
+    const args = [server.url, rest.url];
+    const released = await run(release, "adapter-calls", args);
+    expect(released.upstash).toMatchObject({ hasKey: 1, release: "released" });
+    expect(await run("current", "adapter-calls", args)).toMatchObject(released);
+  },
+);

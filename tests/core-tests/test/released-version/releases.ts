@@ -10,6 +10,7 @@ const COMMITS = {
   "224e1bb": "224e1bb2895c3d67579915a625293cb615f46958",
   b09746d: "b09746d3cc990701ced7688a0ba6184679dc39dc",
   "260c9c4e": "260c9c4ed822af3064974e202672ee8289afd343",
+  "103adcdd": "103adcddb39ec47db2a2c4f784392eec9733c2a9",
 };
 
 export type Release = keyof typeof COMMITS;
@@ -17,18 +18,25 @@ export type Version = Release | "current";
 
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
 
+export const NEWEST = RELEASES.at(-1) as Release;
+
+/** Lists a release and all later ones. */
+export const releasesSince = (first: Release): readonly Release[] =>
+  RELEASES.slice(RELEASES.indexOf(first));
+
 /**
- * Lists a release and all later ones, for tests of what it has introduced.
+ * Lists the releases against which a feature is tested: those that have introduced it or changed its data, and the
+ * newest. The first three releases each have a new version of the data format, and the others share version 3.
  *
  * - 56a3c34: locks, fencing tokens, the restart guard, elections, handles, and the command `demo`
  * - 224e1bb: semaphores, read-write locks, node lists, the drop-ins, and most commands
  * - b09746d: `once`, `reentrant`, the line of waiters, and the command `list`
  * - 260c9c4e: `minReplicas`, and the present names of lines and their channels
+ * - 103adcdd: weights, `setPermits`, the event `notStored`, `supervisedNode`, and the adapter for Bun
  */
-export const releasesSince = (first: Release): readonly Release[] =>
-  RELEASES.slice(RELEASES.indexOf(first));
-
-export const NEWEST = RELEASES.at(-1) as Release;
+export const withNewest = (...releases: Release[]): readonly Release[] => [
+  ...new Set([...releases, NEWEST]),
+];
 
 /** During a rolling deployment two versions run, and either may come first. */
 export const bothOrders = (releases: readonly Release[]): [Version, Version][] =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { NO_POLLING, TTL_MS, useDeployment } from "./deployment.ts";
 import type { ElectionKind } from "./programs/participant.ts";
-import { bothOrders, NEWEST, RELEASES, releasesSince } from "./releases.ts";
+import { bothOrders, RELEASES, withNewest } from "./releases.ts";
 
 const { start, servers, urls, untilSubscribed } = useDeployment();
 
@@ -24,7 +24,7 @@ describe.each(bothOrders(RELEASES))("first %s, then %s", (first, second) => {
 });
 
 // The releases between these two store the same locks, fences, markers, terms and handles.
-describe.each(bothOrders(["56a3c34", NEWEST]))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("56a3c34")))("first %s, then %s", (first, second) => {
   const startBoth = (options?: object) => [start(first, options), start(second, options)] as const;
 
   it("the locks of a dead process stay taken, name their owner and can be released by force", async () => {
@@ -105,7 +105,7 @@ describe.each(bothOrders(["56a3c34", NEWEST]))("first %s, then %s", (first, seco
   });
 });
 
-describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
   it("a stored node list admits clients with the same nodes, and refuses others", async () => {
     const options = { onNodeListMismatch: "refuse", waitMs: 0 } as const;
     await start(first, options).ask("acquire", "invoice");

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { NO_POLLING, TTL_MS, useDeployment } from "./deployment.ts";
-import { bothOrders, RELEASES, releasesSince } from "./releases.ts";
+import { bothOrders, withNewest } from "./releases.ts";
 
 const { servers, start, untilSubscribed } = useDeployment();
 
-describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
   const startBoth = (options?: object) =>
     [
       start(first, { owner: "one", ...options }),
@@ -89,7 +89,7 @@ describe.each(bothOrders(releasesSince("224e1bb")))("first %s, then %s", (first,
   });
 });
 
-it.each(RELEASES)(
+it.each(withNewest("56a3c34", "224e1bb", "b09746d"))(
   "an ordinary lock of %s excludes readers and writers, and they exclude it",
   async (release) => {
     const [old, current] = [start(release), start("current")];
@@ -103,7 +103,7 @@ it.each(RELEASES)(
   },
 );
 
-describe.each(bothOrders(releasesSince("b09746d")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("b09746d")))("first %s, then %s", (first, second) => {
   it("a waiter gets locks and permits that the tasks of another process keep busy", async () => {
     const [busy, waiter] = [start(first), start(second, { waitMs: 60_000 })];
     for (const [name, kind] of [
@@ -138,9 +138,26 @@ describe.each(bothOrders(releasesSince("b09746d")))("first %s, then %s", (first,
   });
 });
 
-describe("weights and changed limits beside 260c9c4e", () => {
+describe.each(bothOrders(withNewest("103adcdd")))("first %s, then %s", (first, second) => {
+  it("the other version sees a heavy waiter, is excluded by it, and takes its lease over", async () => {
+    const [heavy, light] = [start(first, { waitMs: 60_000 }), start(second)];
+    await light.ask("acquire", "api", "permit");
+    const acquired = heavy.ask("acquire", "api", "two permits");
+    await expect
+      .poll(() => light.ask("inspectPermits", "api"))
+      .toMatchObject({ free: 1, waiters: 1 });
+    await light.ask("release", "api");
+    await acquired;
+    expect(await light.ask("tryAcquire", "api", "permit")).toBeNull();
+    await light.ask("restore", "api", await heavy.ask("handOver", "api"));
+    expect(await light.ask("release", "api")).toBe("released");
+  });
+});
+
+// 260c9c4e stands in the same line, but knows no weights.
+describe.each(withNewest("260c9c4e"))("weights and changed limits beside %s", (release) => {
   it("a heavy call gets its turn among busy tasks of that version, which can take its lease over", async () => {
-    const [old, current] = [start("260c9c4e"), start("current", { waitMs: 60_000 })];
+    const [old, current] = [start(release), start("current", { waitMs: 60_000 })];
     const turns = old.ask("takeTurns", "api", "permit", 4);
     for (let turn = 0; turn < 3; turn++) {
       const before = await old.ask("countTurns");
@@ -155,7 +172,7 @@ describe("weights and changed limits beside 260c9c4e", () => {
   });
 
   it("the largest limit bounds the holders of both", async () => {
-    const [old, current] = [start("260c9c4e"), start("current")];
+    const [old, current] = [start(release), start("current")];
     for (const _ of [1, 2]) await old.ask("acquire", "api", "permit");
     const acquired = current.ask("acquire", "api", "permit");
     await expect.poll(() => old.ask("inspectPermits", "api")).toMatchObject({ waiters: 1 });
