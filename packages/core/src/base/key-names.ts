@@ -16,6 +16,8 @@ export const READERS_PREFIX = "readers-1bd48:";
 export const WAITING_PREFIX = "waiting-a5bc8:";
 /** The record of a result of `once`. */
 export const RESULT_PREFIX = "result-00gd0:";
+/** The tombstone of `forget`, after a result has replaced it. It begins like a record, so the same ACLs allow it. */
+export const TOMBSTONE_PREFIX = "result-00gd0:tombstone-044xi:";
 
 /* These come before the `keyPrefix`, so applications on the same Redis can have different nodes and guards. */
 
@@ -104,7 +106,7 @@ export function isAuxiliaryKey(key: string): boolean {
 /** Whether `key` is a sibling or the line of the lock. */
 export function isSibling(node: RedisNode, key: string, lockKey: string): boolean {
   const prefix = key.endsWith(lockKey) ? key.slice(0, -lockKey.length) : "";
-  return (/^[a-z]+-\w+:$/.test(prefix) && crc16(prefix) === 0) || key === lineKey(node, lockKey);
+  return (/^([a-z]+-\w+:)+$/.test(prefix) && crc16(prefix) === 0) || key === lineKey(node, lockKey);
 }
 
 /** The hash of Redis Cluster (XMODEM), for ASCII. */

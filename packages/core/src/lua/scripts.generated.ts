@@ -823,12 +823,12 @@ return prependRecord(reply, record)
 );
 
 export const ONCE_STORE: Script = /* @__PURE__ */ script(
-  "2071c276b8b95b6c5702d466b46c70ece992cc91",
+  "0034837e08119c3b626cd7258b784b5e0cd88f0f",
   INCLUDE_ARGUMENTS,
   INCLUDE_RELEASE_KEYS,
   INCLUDE_PUBLISH,
   INCLUDE_RESULT_RECORD,
-  `local lock, fenceKey, recordKey = KEYS[1], KEYS[2], KEYS[3]
+  `local lock, fenceKey, recordKey, tombstoneKey = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local value, keepMs = ARGV[1], ARGV[2]
 local options = readOptions(ARGV)
 local token = tonumber(options.token)
@@ -838,6 +838,17 @@ local _, isFreed = releaseKeys({lock}, value, keepMs)
 if isFreed then publishOnChannels(ARGV) end
 if oldRecord == options.record then return 'stored' end
 if fence > token or (oldRecord and readToken(oldRecord) > token) then return 0 end
+if tombstoneKey and not oldRecord then
+  local tombstone = readRecord(tombstoneKey)
+  if tombstone and readToken(tombstone.text) > tonumber(options.firstToken) then return prependRecord(0, tombstone) end
+end
+if tombstoneKey and oldRecord then
+  local leftMs = redis.call('PTTL', recordKey)
+  if leftMs > tonumber(options.recordTtl) then
+    local ttl = string.format('%.0f', math.max(leftMs, redis.call('PTTL', tombstoneKey)))
+    redis.call('SET', tombstoneKey, string.format('%.0f 0 ', readToken(oldRecord)), 'PX', ttl)
+  end
+end
 redis.call('SET', recordKey, options.record, 'PX', options.recordTtl)
 return 'stored'
 `,

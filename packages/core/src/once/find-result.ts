@@ -25,7 +25,7 @@ export async function findResult(call: OnceCall): Promise<string | LeaseState> {
         const { newest } = records;
         if (!newest || !records.isResult(newest)) return lease;
         // Somebody may have been given this one, by nodes that do not answer now.
-        lock.propose(lease, newest.payload, newest.untilMs);
+        lock.propose(lease, newest);
       }
       if (lease) await lease.release();
       const result = getResult(call);

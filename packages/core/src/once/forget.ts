@@ -93,7 +93,7 @@ async function acquire(
 function proposeTombstone(lock: ResultLock, lease: LeaseState): number {
   const { nowMs, records } = lock;
   const resultLeftMs = Math.max(0, (records.newest?.untilMs ?? 0) - nowMs);
-  return lock.propose(lease, "", nowMs, resultLeftMs + TOMBSTONE_MS);
+  return lock.propose(lease, { payload: "", untilMs: nowMs, tailMs: resultLeftMs + TOMBSTONE_MS });
 }
 
 /** Returns the token of the record that the release has to store, if it has to store one. */
@@ -105,8 +105,7 @@ function proposeIfMatching(
   const { newest } = lock.records;
   if (newest && matches(newest.payload)) return proposeTombstone(lock, lease);
   // The other nodes may still have the value, and a majority of them would give it out again.
-  if (newest && !lock.records.isOnMajority(newest.token))
-    return lock.propose(lease, newest.payload, newest.untilMs);
+  if (newest && !lock.records.isOnMajority(newest.token)) return lock.propose(lease, newest);
   shared.share(newest ?? { payload: "", untilMs: 0 });
   return undefined;
 }

@@ -2,29 +2,26 @@ import { acquire } from "../acquire/acquire.ts";
 import type { Engine } from "../acquire/engine.ts";
 import type { LookupPolicy } from "../acquire/wait-policy.ts";
 import { QuorumUnreachableError } from "../base/errors.ts";
-import { RESULT_PREFIX, siblingKey } from "../base/key-names.ts";
+import { RESULT_PREFIX, siblingKey, TOMBSTONE_PREFIX } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
-import { deadlineAfter, remainingMs } from "../base/validity.ts";
 import { parseVote, type Vote } from "../base/vote.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import { ONCE_ACQUIRE, ONCE_EXTEND, ONCE_STORE } from "../lua/scripts.generated.ts";
-import type { Script, ScriptCall } from "../nodes/script.ts";
+import { isForbidden } from "../nodes/run-script.ts";
+import { publishOptions, type Script, type ScriptCall } from "../nodes/script.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import { runOnAllNodes } from "../quorum/broadcast.ts";
 import type { Claim } from "../quorum/claim.ts";
 import type { Contents, Primitive } from "../quorum/primitive.ts";
-import { readClocks } from "../runtime/clock.ts";
 import { MAX_GROWTH } from "../waiting/backoff.ts";
 import { LookupTurn } from "./lookup-turn.ts";
-import { Records, type ResultRecord } from "./records.ts";
+import { type Draft, planStore, type StorePlan, TAIL_MS, type Write } from "./plan-store.ts";
+import { Records } from "./records.ts";
 import type { SharedRounds } from "./shared-rounds.ts";
 
 /** When a node may grant the lock. Otherwise it only reads the record, and denies the lock. */
 type Grants = "always" | "without result" | "never";
-
-/** A record outlives its result by at least this long, so that callers that poll still find it. */
-const TAIL_MS = 5_000;
 
 /** A lookup reports its end itself, because it may still find a result after a refusal. */
 const hidesRefusal = (): boolean => true;
@@ -42,7 +39,7 @@ export class ResultLock {
   readonly #shared: SharedRounds;
   #lastProposer: Claim | undefined;
   /** What each lease stores with its release, by its value. */
-  readonly #proposals = new Map<string, { record: ResultRecord; args: readonly string[] }>();
+  readonly #proposals = new Map<string, StorePlan>();
 
   constructor(engine: Engine, settings: Settings, key: string, shared: SharedRounds) {
     this.#shared = shared;
@@ -80,31 +77,13 @@ export class ResultLock {
   }
 
   /** Lets the release of the lease store a record. Returns its token. */
-  propose(
-    { lock: { claim } }: LeaseState,
-    payload: string,
-    untilMs: number,
-    tailMs: number = TAIL_MS,
-  ): number {
-    const [token, nowMs] = [claim.fence as number, this.nowMs];
-    const neededMs = Math.max(untilMs, nowMs) + tailMs;
-    // A record outlives the older ones, which a node that has missed it still has. A single node just overwrites them.
-    const goneMs = this.isOnOneNode ? neededMs : Math.max(neededMs, this.records.goneMs);
-    const text = `${token} ${Math.floor(goneMs - untilMs)} ${payload}`;
-    const args = ["token", `${token}`, "record", text, "recordTtl", `${Math.ceil(goneMs - nowMs)}`];
-    this.#proposals.set(claim.value, { record: { token, payload, untilMs, goneMs }, args });
+  propose({ lock: { claim } }: LeaseState, draft: Draft): number {
+    const token = claim.fence as number;
+    const { nowMs, isOnOneNode, records } = this;
+    const plan = planStore(draft, { token, nowMs, isOnOneNode, olderGoneMs: records.goneMs });
+    this.#proposals.set(claim.value, plan);
     this.#lastProposer = claim;
     return token;
-  }
-
-  /**
-   * Whether a tombstone may have come and gone since this lease began. On a single node the next result replaces it,
-   * and may expire as soon as its tail allows.
-   */
-  mayHaveMissedTombstone({ lock, settings }: LeaseState): boolean {
-    if (!this.isOnOneNode) return false;
-    const firstGone = deadlineAfter(lock.heldSince, TAIL_MS, settings.driftFactor);
-    return remainingMs(firstGone, readClocks(this.#engine.nodeGroup.clock)) <= 0;
   }
 
   /** Sends the record of a lease again, with its own token. Resolves with whether all nodes have answered. */
@@ -203,18 +182,33 @@ export class ResultLock {
   }
 
   #store(node: RedisNode, contents: Contents): ScriptCall | undefined {
-    const proposal = this.#proposals.get(contents.value);
-    return (
-      proposal && {
-        script: ONCE_STORE,
-        isSecret: true,
-        keys: [...this.#mutex.read(node, contents).keys, this.#recordKey(node)],
-        args: [contents.value, "0", ...proposal.args],
-        parse: (name, text, value) => {
-          if (text === "stored") this.records.add(name, proposal.record);
-          return parseVote(name, text === "stored" ? "1" : text, value);
-        },
-      }
-    );
+    const plan = this.#proposals.get(contents.value);
+    if (!plan) return undefined;
+    const plain = this.#write(node, contents, plan.plain);
+    if (!plan.withTombstone) return plain;
+    const { key, channels } = this.#mutex;
+    return {
+      ...this.#write(node, contents, plan.withTombstone),
+      keys: [...plain.keys, siblingKey(node, TOMBSTONE_PREFIX, key)],
+      // An ACL that names the keys of records exactly does not allow the key of the tombstone.
+      fallback: (error) =>
+        isForbidden(error)
+          ? { ...plain, args: [...plain.args, ...publishOptions(channels)] }
+          : undefined,
+    };
+  }
+
+  #write(node: RedisNode, contents: Contents, { record, options }: Write): ScriptCall {
+    return {
+      script: ONCE_STORE,
+      isSecret: true,
+      keys: [...this.#mutex.read(node, contents).keys, this.#recordKey(node)],
+      args: [contents.value, "0", ...options],
+      parse: (name, text, value) => {
+        if (text !== "stored") return this.#parse(name, text, value);
+        this.records.add(name, record);
+        return parseVote(name, "1", value);
+      },
+    };
   }
 }

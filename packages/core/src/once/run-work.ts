@@ -28,11 +28,11 @@ export async function runWork<Value>(
       returned = { value: await work(held) };
       lease.notice.throwIfSeen();
       const { payload, untilMs } = prepareResult(call, options, returned.value);
-      proposal = { payload, untilMs, tokens: [lock.propose(lease, payload, untilMs)] };
+      proposal = { payload, untilMs, tokens: [lock.propose(lease, { payload, untilMs })] };
       return proposal;
     });
     if (!isStored(call, proposed) && lock.isOnOneNode) await repeatUntilAnswered(call, lease);
-    if (!isStored(call, proposed)) await storeAgain(call, proposed, lease);
+    if (!isStored(call, proposed)) await storeAgain(call, proposed);
     return proposed.payload;
   } catch (error) {
     if (!returned) throw error;
@@ -49,8 +49,8 @@ const isStored = ({ lock }: OnceCall, { tokens }: Proposal): boolean =>
   tokens.some((token) => lock.records.isOnMajority(token));
 
 /**
- * Repeats the store on a single node until that answers. Only its refusal shows that a later holder has been there, and
- * a new lease would raise the fence that tells.
+ * Repeats the store on a single node until that answers. An attempt for a new lease could raise the fence although it
+ * times out, and the node would then refuse a store that arrives late.
  */
 async function repeatUntilAnswered(call: OnceCall, lease: LeaseState): Promise<void> {
   const { engine, lock } = call;
@@ -63,15 +63,15 @@ async function repeatUntilAnswered(call: OnceCall, lease: LeaseState): Promise<v
   }
 }
 
-/** Stores a result under a new lease, unless a later holder has stored another record, or may have. */
-async function storeAgain(
-  call: OnceCall,
-  proposal: Proposal,
-  firstLease: LeaseState,
-): Promise<void> {
+/** Stores a result under a new lease, unless a later holder has stored another record. */
+async function storeAgain(call: OnceCall, proposal: Proposal): Promise<void> {
   const { lock } = call;
   const { payload, untilMs, tokens } = proposal;
   const [firstToken] = tokens;
+  const isOverruled = (): boolean => {
+    const { newest } = lock.records;
+    return newest !== undefined && newest.token > firstToken && newest.payload !== payload;
+  };
   for (let round = 1; round < ROUNDS; round++) {
     const lease = await lock
       .acquire({ ...retrySettings(call, 0), signal: undefined })
@@ -80,16 +80,12 @@ async function storeAgain(
         const failure = lock.createStoreError();
         throw failure.votes.some(({ outcome }) => outcome === "failed") ? failure : error;
       });
-    const { newest } = lock.records;
-    const isOverruled =
-      newest && newest.token > firstToken
-        ? newest.payload !== payload
-        : lock.mayHaveMissedTombstone(firstLease);
-    if (!isOverruled) tokens.push(lock.propose(lease, payload, untilMs));
+    if (!isOverruled()) tokens.push(lock.propose(lease, { payload, untilMs, firstToken }));
     await lease.release();
     if (isStored(call, proposal)) return;
-    if (isOverruled)
-      throw new Error("another caller may have run the work or forgotten the key meanwhile");
+    // The reply to the release may have shown a tombstone.
+    if (isOverruled())
+      throw new Error("another caller has run the work or forgotten the key meanwhile");
   }
   throw lock.createStoreError();
 }

@@ -55,7 +55,12 @@ const USES: Readonly<Record<string, (node: RedisNode) => Promise<unknown>>> = {
     const redlock = locks(node);
     for (const ran of [true, false])
       expect(await once(redlock, "a", { keepMs: 60_000 }, () => 1)).toEqual({ value: 1, ran });
-    return forget(redlock, "a");
+    await forget(redlock, "a");
+    await once(redlock, "a", { keepMs: 60_000 }, () => 2);
+    const key = "result-00gd0:tombstone-044xi:lock:once:a";
+    expect(guide).toContain(key.replace(/a$/, "<key>"));
+    const options = { key, signal: new AbortController().signal };
+    expect(await node.send(["GET", key], options)).toMatch(/^\d+ 0 $/);
   },
   async "locks and semaphores"(node) {
     const semaphore = new Semaphore(locks(node), "a", 2);

@@ -159,6 +159,16 @@ describe.each<IntegerReplies>(["integers", "floats"])("integer replies as %s", (
     expect(await run(call())).toBe(2);
   });
 
+  it("in Lua 5.4, a single node refuses a forgotten value after the next one has expired", async () => {
+    const start = () =>
+      new Redlock([connect(nodes[0])], { clock, ttlMs: 1_000, autoExtend: false });
+    const late = once(start(), "a", { keepMs: 60_000 }, () => sleep(8_000));
+    await clock.advance(1_500);
+    await run(forget(start(), "a"));
+    await run(once(start(), "a", { keepMs: 10 }, () => "short"));
+    await expect(run(late, 10_000)).rejects.toMatchObject({ code: "RESULT_NOT_STORED" });
+  });
+
   it.each(["quorum", "counter"])(
     "in Lua 5.4, the candidates of a %s election lead one after the other",
     async (kind) => {

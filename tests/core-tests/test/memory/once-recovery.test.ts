@@ -267,8 +267,8 @@ describe("on one node", () => {
   it.each([
     ["after a minute, if nobody has had the lock", 60_000, async () => {}],
     [
-      "within five seconds, if the work of the next holder has thrown",
-      4_000,
+      "after a minute, if the work of the next holder has thrown",
+      60_000,
       (redlock: Redlock) =>
         once(redlock, "a", KEEP, () => Promise.reject(new Error("503"))).catch(() => {}),
     ],

@@ -38,6 +38,20 @@ it.each(setups)("once gives several processes one value: %s", async (_, setup) =
   }
 });
 
+it("once stores a value after forget with an ACL that names only the lock, the fence and the record", async () => {
+  await using pool = await startServers(1);
+  const server = pool.servers[0]!;
+  const keys = ["", "fence-4b6a:", "result-00gd0:"].map((prefix) => `~${prefix}lock:once:a`);
+  await server.command("ACL", "SETUSER", "default", "resetkeys", ...keys);
+  const { node, close } = await connect(server.url, server.name);
+  onTestFinished(async () => void (await close()));
+  await using redlock = new Redlock([node], { nodeTimeoutMs: 2_000 });
+  await forget(redlock, "a");
+  for (const ran of [true, false])
+    expect(await once(redlock, "a", KEEP, () => 1)).toEqual({ value: 1, ran });
+  expect(await server.command("PTTL", "result-00gd0:lock:once:a")).toBeGreaterThan(86_000_000);
+});
+
 it("the error of a server that refuses the value does not show it", async () => {
   await using pool = await startServers(1);
   const server = pool.servers[0]!;
