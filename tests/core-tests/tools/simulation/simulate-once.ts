@@ -1,27 +1,8 @@
 import * as core from "@redlatch/core";
 import { type MemoryNode, memoryNode, virtualClock } from "@redlatch/testing";
 import { Chance } from "@redlatch/testing/simulator";
-
-type Build = Pick<typeof core, "Redlock" | "once" | "forget">;
-
-/** A call. One that has failed or crashed never ends, because it may still take effect. */
-interface Call {
-  readonly startMs: number;
-  endMs: number;
-  /** For `forget`: the value that it forgets. */
-  readonly forgets: number | "any" | undefined;
-  /** For `once`: the value that it got. */
-  value?: number;
-}
-
-interface Result {
-  readonly acquisitions: number;
-  readonly calls: readonly Call[];
-  /** How many commands were sent. */
-  readonly events: number;
-  readonly faults: readonly string[];
-  readonly violations: readonly { readonly invariant: string; readonly message: string }[];
-}
+import { type Build, type Call, checkResults, type Result, type Run } from "./once-history.ts";
+import { simulateOnOneNode } from "./once-on-one-node.ts";
 
 const OPTIONS = {
   ttlMs: 200,
@@ -35,24 +16,31 @@ const TURNS = 3;
 const CRASHED = new Error("crashed");
 const KEEP = { keepMs: 3_600_000 };
 
+/** Simulates `once` and `forget`. One seed in four has a single node, and the others have three or five. */
+export function simulateOnce({
+  seed,
+  ...build
+}: Partial<Build> & { readonly seed: number }): Promise<Result> {
+  const simulate = seed % 4 === 0 ? simulateOnOneNode : simulateOnSeveralNodes;
+  return simulate({ ...core, ...build }, seed);
+}
+
 /**
  * Lets processes call `once` and `forget` for one key. Each is cut off from a minority, may have a wrong clock, and may
  * crash at any command. Commands are lost, late and repeated. Work may throw or outlast its lease. A process has up to
  * three tasks, which share their rounds, and may abort or have no time to wait.
  */
-export async function simulateOnce({
-  seed,
-  ...build
-}: Partial<Build> & { readonly seed: number }): Promise<Result> {
-  const { Redlock, once, forget } = { ...core, ...build };
+async function simulateOnSeveralNodes(
+  { Redlock, once, forget }: Build,
+  seed: number,
+): Promise<Result> {
   const [clock, chance] = [virtualClock(), new Chance(seed)];
   const sleep = (ms: number): Promise<void> => new Promise((resolve) => clock.after(ms, resolve));
   const servers = Array.from({ length: chance.pick([3, 3, 5]) }, (_, at) =>
     memoryNode({ name: `n${at}`, clock, declaredKeysOnly: true }),
   );
   const calls: Call[] = [];
-  /** When each value was made. */
-  const madeMs: number[] = [];
+  const runs: Run[] = [];
   const faults: string[] = [];
   /** The process of each call of `once` that has not ended. */
   const waiting = new Map<Call, core.Redlock>();
@@ -100,9 +88,10 @@ export async function simulateOnce({
   }
 
   async function work(): Promise<number> {
+    const startMs = clock.now;
     await sleep(chance.between(1, chance.odds(0.3) ? 500 : 20));
     if (!isHealthy && chance.odds(0.1)) throw new Error("failed");
-    return madeMs.push(clock.now) - 1;
+    return runs.push({ startMs, endMs: clock.now, ...KEEP }) - 1;
   }
 
   function begin(forgets?: Call["forgets"]): Call {
@@ -158,27 +147,10 @@ export async function simulateOnce({
   // Rejects if a healthy process gets no value after the faults.
   await clock.runUntil(callOnce(new Redlock(servers, { clock, random })), 60_000);
   return {
-    acquisitions: madeMs.length,
+    acquisitions: runs.length,
     calls,
     events,
     faults,
-    violations: judge(calls, madeMs).map((message) => ({ invariant: "result", message })),
+    violations: checkResults(calls, runs),
   };
-}
-
-/** A value is replaced only after a `forget` that applies to it, and is never given out after such a `forget` has ended. */
-function judge(calls: readonly Call[], madeMs: readonly number[]): readonly string[] {
-  const answered = calls.filter((call): call is Call & { value: number } => "value" in call);
-  return answered.flatMap((call) => {
-    const { value } = call;
-    const forgetters = calls.filter(({ forgets }) => forgets === "any" || forgets === value);
-    const mayBeForgottenBefore = (other: Call): boolean =>
-      forgetters.some(({ startMs, endMs }) => startMs <= other.endMs && endMs >= call.startMs);
-    const other = answered.find((each) => each.value > value && !mayBeForgottenBefore(each));
-    if (other) return `callers got the values ${value} and ${other.value}`;
-    const isBack = forgetters.some(
-      ({ startMs, endMs }) => startMs > (madeMs[value] as number) && endMs <= call.startMs,
-    );
-    return isBack ? `the forgotten value ${value} came back` : [];
-  });
 }

@@ -48,6 +48,24 @@ export const RESULTS: readonly Mutation[] = [
     replacement: "false",
   },
   {
+    // On a single node, a tombstone still counts after the result that has replaced it has expired.
+    name: "keeping a replaced tombstone",
+    world: "once",
+    violates: ["result"],
+    where: "lua/once/store.lua",
+    anchor: "leftMs > tonumber(options.recordTtl)",
+    replacement: "false",
+  },
+  {
+    // A tombstone does not overrule work that began after it.
+    name: "the token of a replaced tombstone",
+    world: "once",
+    violates: ["storage"],
+    where: "lua/once/store.lua",
+    anchor: "tonumber(options.firstToken)",
+    replacement: "0",
+  },
+  {
     // A call accepts the result of another call only from rounds that were sent after it began.
     name: "fresh rounds for a shared result",
     world: "once",
