@@ -1,5 +1,5 @@
-import type { Environment } from "../src/connection/find-addresses.ts";
 import { run } from "../src/program.ts";
+import type { Environment } from "../src/terminal/terminal.ts";
 import { captureTerminal } from "./capture.ts";
 
 export interface RedlatchCall {

@@ -1,6 +1,5 @@
 import { Writable } from "node:stream";
-import type { Environment } from "../src/connection/find-addresses.ts";
-import type { Output, Terminal } from "../src/terminal/terminal.ts";
+import type { Environment, Output, Terminal } from "../src/terminal/terminal.ts";
 
 /** An output that keeps what is written; a terminal where it has a size. */
 export class Capture extends Writable {

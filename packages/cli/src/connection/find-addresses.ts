@@ -1,12 +1,10 @@
 import { unquote } from "../arguments/unquote.ts";
 import { UsageError } from "../errors/usage-error.ts";
+import type { Environment } from "../terminal/terminal.ts";
 import type { Address } from "./address.ts";
 import { parseAddressList, withoutComments } from "./address-list.ts";
 import { readTextFile } from "./read-text-file.ts";
 import type { TlsOptions } from "./tls.ts";
-
-/** Environment variables, like `process.env`. */
-export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** The options that say where the servers are. */
 export interface NodeOptions extends TlsOptions {

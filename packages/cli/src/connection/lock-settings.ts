@@ -3,7 +3,7 @@ import { parseDuration } from "../arguments/duration.ts";
 import { unquote } from "../arguments/unquote.ts";
 import { UsageError } from "../errors/usage-error.ts";
 import { DEFAULT_KEY_PREFIX } from "../key-names.ts";
-import type { Environment } from "./find-addresses.ts";
+import type { Environment } from "../terminal/terminal.ts";
 
 /** The settings that all clients of a lock have to share. */
 export interface LockSettings {

@@ -2,7 +2,7 @@ import { type Command, InvalidArgumentError } from "commander";
 import { integer } from "../arguments/integer.ts";
 import { unquote } from "../arguments/unquote.ts";
 import { UsageError } from "../errors/usage-error.ts";
-import type { Environment } from "./find-addresses.ts";
+import type { Environment } from "../terminal/terminal.ts";
 
 /** The option of the commands that take locks. The others keep working while a replica is missing. */
 export interface ReplicaOptions {

@@ -5,7 +5,7 @@ import { embeddedNodes } from "./nodes/embedded-nodes.ts";
 import { realNodes } from "./nodes/real-nodes.ts";
 import { createPlan } from "./plan.ts";
 import { proofHolds, proofText } from "./proof.ts";
-import { viewFor } from "./view/view.ts";
+import { createView } from "./view/create-view.ts";
 
 export interface DemoOptions {
   readonly nodes?: readonly Address[];
@@ -20,7 +20,7 @@ export async function showDemo(
 ): Promise<number> {
   const plan = createPlan(options);
   const nodes = options.nodes ? realNodes(options.nodes) : embeddedNodes();
-  const view = viewFor(stdout, plan, nodes);
+  const view = createView(stdout, plan, nodes);
   try {
     const proof = await runDemo(plan, nodes, view, interrupted);
     view.close();

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
-import { unlessGone } from "./unless-gone.ts";
+import { unlessGone } from "../errors/unless-gone.ts";
 
 /** A process that runs. Zombies do not count: in a container, nobody may ever collect them. */
 export interface ProcessEntry {

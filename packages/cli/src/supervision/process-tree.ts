@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
+import { unlessGone } from "../errors/unless-gone.ts";
 import type { JobMembers } from "./job-members.ts";
 import type { ProcessEntry } from "./process-table.ts";
-import { unlessGone } from "./unless-gone.ts";
 
 const POLL_MS = 20;
 const LONGEST_POLL_MS = 200;

@@ -1,6 +1,6 @@
 import { createWriteStream, lstatSync, readdirSync, readlinkSync } from "node:fs";
 import { isatty } from "node:tty";
-import { unlessGone } from "../supervision/unless-gone.ts";
+import { unlessGone } from "../errors/unless-gone.ts";
 
 /**
  * Replaces Node's own outputs. These make a pipe non-blocking for every process that shares it, whose writes then fail.

@@ -1,7 +1,9 @@
 import { constants } from "node:os";
 import { isatty } from "node:tty";
-import type { Environment } from "../connection/find-addresses.ts";
 import { findInheritedDescriptors, shareOutputs } from "./descriptors.ts";
+
+/** Environment variables, like `process.env`. */
+export type Environment = Readonly<Record<string, string | undefined>>;
 
 /** An output. `columns` and `rows` are defined if it is a terminal. */
 export type Output = NodeJS.WritableStream & {
