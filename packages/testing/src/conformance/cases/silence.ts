@@ -1,4 +1,4 @@
-import { isRedlockError } from "@redlatch/core";
+import { isRedlockError, type Redlock } from "@redlatch/core";
 import type { ConformanceCase, ConformanceContext } from "../case.ts";
 import { createRedlock } from "../create-redlock.ts";
 import { evaluated, sendAndRead } from "../exchange.ts";
@@ -13,12 +13,31 @@ const shortSilenceMs = 700;
 const nodeTimeoutMs = 150;
 const ttlMs = 5_000;
 
-const silencer = (context: ConformanceContext | undefined): ((ms: number) => Promise<unknown>) => {
+type Silence = NonNullable<ConformanceContext["silence"]>;
+
+const silencer = (context: ConformanceContext | undefined): Silence => {
   if (context?.silence) return context.silence;
   throw new Error(
     "this case needs { silence }, a way to make the server answer nothing for a while",
   );
 };
+
+async function voteInSilence(redlock: Redlock, resource: string, silence: Silence) {
+  const silentUntilMs = performance.now() + longSilenceMs;
+  await silence(longSilenceMs);
+  const startedMs = performance.now();
+  const outcome: unknown = await redlock.acquire(resource, { waitMs: 0 }).then(
+    (lease) => lease.release().then(() => "a lease"),
+    (error) => (isRedlockError(error) ? error.code : error),
+  );
+  const endedMs = performance.now();
+  return { outcome, tookMs: endedMs - startedMs, hasOutlastedSilence: endedMs >= silentUntilMs };
+}
+
+async function waitForServer(redlock: Redlock): Promise<void> {
+  const lease = await redlock.acquire(uniqueName(), { retryDelayMs: 20, waitMs: 6_000 });
+  await lease.release();
+}
 
 export const silentServerCases: readonly ConformanceCase[] = [
   {
@@ -29,16 +48,17 @@ export const silentServerCases: readonly ConformanceCase[] = [
       const redlock = createRedlock(node, { ttlMs, nodeTimeoutMs });
       try {
         await redlock.using(uniqueName(), () => {});
-        await silence(longSilenceMs);
-        const startedMs = performance.now();
-        const error = await redlock.acquire(resource, { waitMs: 0 }).catch((reason) => reason);
-        const tookMs = performance.now() - startedMs;
-        const code = isRedlockError(error) ? error.code : error;
-        expectSame(`${node.name}: acquire in silence`, code, "QUORUM_UNREACHABLE");
+        let vote = await voteInSilence(redlock, resource, silence);
+        // This process may have stalled. If the driver has caused the delay, it does so again.
+        if (vote.hasOutlastedSilence) {
+          await waitForServer(redlock);
+          vote = await voteInSilence(redlock, resource, silence);
+        }
+        const { outcome, tookMs } = vote;
+        expectSame(`${node.name}: acquire in silence`, outcome, "QUORUM_UNREACHABLE");
         expectThat(tookMs < longSilenceMs, `${node.name}: the vote failed after ${tookMs} ms only`);
         // When the silence ends, earlier commands may be executed. Their locks are released again.
-        const lease = await redlock.acquire(uniqueName(), { retryDelayMs: 20, waitMs: 6_000 });
-        await lease.release();
+        await waitForServer(redlock);
         const left = () => sendAndRead(node, ["EXISTS", `lock:${resource}`]);
         await expectSoon(`${node.name}: no key is left`, ttlMs / 2, async () => !+(await left()));
       } finally {
