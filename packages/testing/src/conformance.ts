@@ -3,12 +3,14 @@ import { abortingCases } from "./conformance/cases/aborting.ts";
 import { errorCases } from "./conformance/cases/errors.ts";
 import { keyCases } from "./conformance/cases/keys.ts";
 import { loadCases } from "./conformance/cases/load.ts";
+import { lostConnectionCase } from "./conformance/cases/lost-connection.ts";
 import { lostReplyCases } from "./conformance/cases/lost-replies.ts";
 import { replyCases } from "./conformance/cases/replies.ts";
 import { scriptCases } from "./conformance/cases/scripts.ts";
 import { silentServerCases } from "./conformance/cases/silence.ts";
 import { subscriptionCases } from "./conformance/cases/subscriptions.ts";
 import { textCases } from "./conformance/cases/texts.ts";
+import { runBesideOthers } from "./conformance/run-alone.ts";
 import type { LockScenario } from "./conformance/scenario.ts";
 import { endingScenarios } from "./conformance/scenarios/endings.ts";
 import { exclusionScenarios } from "./conformance/scenarios/exclusion.ts";
@@ -21,7 +23,8 @@ export type { LockScenario, ScenarioContext } from "./conformance/scenario.ts";
 
 /**
  * Test cases for the node of any driver, for any test runner. Each case sends real commands to one real server, with
- * unique keys, and deletes them.
+ * unique keys, and deletes them. One case ends the node's connection, if it is an ordered node of `supervisedNode` or of
+ * an adapter.
  *
  * @example
  * ```ts
@@ -44,13 +47,15 @@ export const conformanceCases: readonly ConformanceCase[] = [
   ...lostReplyCases,
   ...loadCases,
   ...subscriptionCases,
-];
+]
+  .map(scheduleCase)
+  .concat(lostConnectionCase);
 
 /**
  * Test cases for a node whose server does not answer. They need a context that can silence the server, for example by
  * `CLIENT PAUSE`, and disturb all other users of that server.
  */
-export const silenceCases: readonly ConformanceCase[] = silentServerCases;
+export const silenceCases: readonly ConformanceCase[] = silentServerCases.map(scheduleCase);
 
 /**
  * Test cases for locks over several nodes: exclusion, extension, hand-over, loss, abort, close, semaphores and readers.
@@ -71,4 +76,12 @@ export const lockScenarios: readonly LockScenario[] = [
   ...fencingScenarios,
   ...sharingScenarios,
   ...endingScenarios,
-];
+].map(scheduleScenario);
+
+function scheduleCase({ name, run }: ConformanceCase): ConformanceCase {
+  return { name, run: (node, context) => runBesideOthers([node], () => run(node, context)) };
+}
+
+function scheduleScenario({ name, run }: LockScenario): LockScenario {
+  return { name, run: (nodes, context) => runBesideOthers(nodes, () => run(nodes, context)) };
+}

@@ -2,10 +2,10 @@ import type { Command, RedisNode } from "@redlatch/core";
 import { fromByteString } from "../redis/bytes.ts";
 
 /** The longest time that a working node may take, in milliseconds. A promise that is still pending then is a fault. */
-const PATIENCE_MS = 10_000;
+export const PATIENCE_MS = 10_000;
 
 /** Creates a signal that never aborts. Like the core, it creates a new one for each command. */
-const unaborted = (): AbortSignal => new AbortController().signal;
+export const unaborted = (): AbortSignal => new AbortController().signal;
 
 /** Sends a command like the core, and returns the driver's reply unchanged. */
 export async function rawReply(node: RedisNode, command: Command, key: string): Promise<unknown> {
@@ -58,7 +58,7 @@ export async function expectRefusal(
 }
 
 /** Rejects if the promise has not settled in time. */
-function within<Value>(promise: Promise<Value>, ms: number, what: string): Promise<Value> {
+export function within<Value>(promise: Promise<Value>, ms: number, what: string): Promise<Value> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`${what} did not settle within ${ms} ms`)), ms);

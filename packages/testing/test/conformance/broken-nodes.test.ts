@@ -70,6 +70,20 @@ const untilAborted = ({ signal }: SendOptions): Promise<void> =>
     setTimeout(resolve, 20);
   });
 
+/** An ordered driver that answers CLIENT itself, and passes all commands after CLIENT KILL to `afterLoss`. */
+const losingConnection = (name: string, afterLoss: Send): Driver => ({
+  driver: name,
+  make(server) {
+    let isLost = false;
+    const send: Send = async (command, options) => {
+      if (isLost) return afterLoss(command, options);
+      isLost = command[1] === "KILL";
+      return command[0] === "CLIENT" ? 1 : server.send(command);
+    };
+    return { ordered: true, notReady: undefined, send };
+  },
+});
+
 /** Which case catches which driver. */
 const BROKEN: readonly (Driver & { readonly caughtBy: string })[] = [
   {
@@ -88,6 +102,18 @@ const BROKEN: readonly (Driver & { readonly caughtBy: string })[] = [
       (_, server) => (command) => server.execute(command) as never,
     ),
     caughtBy: "answers with whole numbers",
+  },
+  {
+    ...losingConnection("that resends on a new connection", async () => 2),
+    caughtBy: "resends nothing",
+  },
+  {
+    ...losingConnection("that never notices a lost connection", () => new Promise(() => {})),
+    caughtBy: "resends nothing",
+  },
+  {
+    ...losingConnection("that stays closed", () => Promise.reject(new Error("closed"))),
+    caughtBy: "resends nothing",
   },
   {
     ...driver("that never answers", () => () => new Promise(() => {})),
