@@ -33,7 +33,7 @@ export interface BunNodeOptions {
 }
 
 /**
- * Creates a node of a Redlock that uses Bun's built-in Redis client.
+ * Creates a node of a Redlock that uses Bun's built-in Redis client. Use Bun 1.4.3 or newer.
  *
  * The node has its own connections. The first command opens one, and `node.close()` ends them all. Commands in flight
  * when a connection is lost are rejected and never sent again.
@@ -59,11 +59,19 @@ export function bunNode(url: string | undefined, options: BunNodeOptions = {}): 
   const { href, server, database } = readUrl(url);
   const { name = database ? `${server}/${database}` : server, tls, ...common } = options;
   // Without reconnection Bun resends nothing. By default it has no timeout for commands or idle connections.
-  const clientOptions = { autoReconnect: false, ...(tls && { tls }) };
+  const clientOptions = { autoReconnect: false, ...(tls && { tls: resolveTls(tls) }) };
   const open: OpenConnection = (context) =>
     openConnection(new RedisClient(href, clientOptions), database, context);
   // Some proxies serve several servers under one address, and tell them apart by the name in the TLS handshake.
   const { serverName, servername }: BunTlsOptions = Object(tls);
   const address = `${server} ${serverName ?? servername ?? ""}`;
   return Object.assign(supervisedNode(name, open, common), { address });
+}
+
+/** Bun refuses an object in which no option is set. It takes an empty list for an option that is not set. */
+function resolveTls(tls: true | BunTlsOptions): true | BunTlsOptions {
+  // Bun also reads inherited options, such as the getters of a class.
+  if (Object.getPrototypeOf(tls) !== Object.prototype) return tls;
+  const values = Object.values(tls).flat();
+  return values.some((value) => value !== undefined && value !== null) ? tls : true;
 }

@@ -20,7 +20,7 @@ export function readUrl(text: unknown): Target {
     const question = text ? "" : ". Is an environment variable missing?";
     throw new TypeError(`bunNode takes a URL such as redis://host:6379, got ${got}${question}`);
   }
-  const { href, protocol, hostname, port, pathname, search, hash } = parse(text);
+  const { href, protocol, hostname, port, pathname, search, hash } = parse(addHostToSocket(text));
   if (search || hash) throw malformed("has a part after ? or #, which Bun would ignore");
   if (UNIX.includes(protocol) && pathname.startsWith("/"))
     return { href, server: pathname, database: 0 };
@@ -29,6 +29,10 @@ export function readUrl(text: unknown): Target {
   if (!/^(\/\d*)?$/.test(pathname)) throw malformed("has a database that is not a number");
   return { href, server: `${hostname}:${port || 6379}`, database: Number(pathname.slice(1)) };
 }
+
+/** A URL can have credentials only if it has a host. Bun ignores the host of a socket. */
+const addHostToSocket = (text: string): string =>
+  text.replace(/^([a-z+]+\+unix:\/\/[^/]*@)\//i, "$1localhost/");
 
 function parse(text: string): URL {
   try {

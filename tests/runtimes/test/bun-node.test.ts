@@ -14,7 +14,7 @@ import {
   tcpProxy,
 } from "@redlatch/test-servers";
 import { build } from "esbuild";
-import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from "vitest";
 import { consumer } from "../src/folders.ts";
 import { type Remote, type RemoteServer, startRemote } from "../src/remote.ts";
 import { bun } from "../src/runtimes.ts";
@@ -163,6 +163,20 @@ describe.concurrent("under Bun", () => {
     const attempt = async (place: RemoteServer) => (await lockOver(place)).acquire("a");
     await expect(attempt({ url })).rejects.toThrow(/self.signed certificate/);
     await expect(attempt({ url: url.replace("rediss", "redis") })).rejects.toThrow("use TLS");
+    // Empty options turn TLS on, and the certificate is still checked.
+    const withEmptyOptions = { url: url.replace("rediss", "redis"), options: { tls: {} } };
+    await expect(attempt(withEmptyOptions)).rejects.toThrow(/self.signed certificate/);
+  });
+
+  it("a node logs in with the credentials in a socket's URL", async (context) => {
+    const socket = join(folder, "with@password");
+    const server = await startServer(context, { password: "a/b", args: ["--unixsocket", socket] });
+    await server.command("ACL", "SETUSER", "me", "on", `>${PASSWORD}`, "+@all");
+    for (const [user, login] of Object.entries({ default: ":a%2Fb", me: `me:${PASSWORD}` })) {
+      const client = await lockOver({ url: `redis+unix://${login}@${socket}` });
+      expect(await client.send("ACL", "WHOAMI")).toBe(user);
+      expect(await client.describe()).toMatchObject({ name: socket });
+    }
   });
 
   it("a release wakes a waiting call with a message", async (context) => {
@@ -234,6 +248,51 @@ describe.concurrent("under Bun", () => {
     expect([name, message]).toEqual(["TypeError", expect.stringContaining(fact)]);
     expect(shown).not.toContain(PASSWORD);
   });
+});
+
+/** Stands in for Bun under Node. Returns the clients that the adapter creates. */
+function stubBun({ onTestFinished }: TestContext) {
+  const clients: RedisClient[] = [];
+  class RedisClient {
+    readonly options: object;
+    onclose = () => {};
+    ping = async () => "PONG";
+    send = async () => "PONG";
+    subscribe = async () => 1;
+    unsubscribe = vi.fn(() => Promise.reject(new Error("Connection has failed")));
+    close = vi.fn();
+
+    constructor(_url: string, options: object) {
+      this.options = options;
+      clients.push(this);
+    }
+  }
+  vi.stubGlobal("Bun", { RedisClient });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  return clients;
+}
+
+it("a lost connection unsubscribes before it is closed, so that Bun 1.4.2 can end", async (context) => {
+  const clients = stubBun(context);
+  const node = bunNode("redis://cache.test");
+  await node.subscribe!("news", () => {});
+  const subscriber = clients.at(-1)!;
+  subscriber.onclose();
+  node.close();
+  expect(subscriber.close).toHaveBeenCalled();
+  expect(subscriber.unsubscribe).toHaveBeenCalledBefore(subscriber.close);
+});
+
+it.for([
+  [{ ca: undefined }, true],
+  [{ ca: [] }, true],
+  [{ rejectUnauthorized: false }, { rejectUnauthorized: false }],
+] as const)("Bun gets the TLS options %o as %o", async ([tls, expected], context) => {
+  const clients = stubBun(context);
+  const node = bunNode("redis://cache.test", { tls });
+  await node.send(["PING"], { key: "", signal: context.signal });
+  node.close();
+  expect(clients[0]!.options).toEqual({ autoReconnect: false, tls: expected });
 });
 
 it("under Node, bunNode says that it needs Bun, and names the other adapters", () => {
