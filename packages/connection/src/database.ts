@@ -1,7 +1,7 @@
 import type { UserClient } from "./driver.ts";
 import { IS_IN_DATABASE } from "./lua/scripts.generated.ts";
-import { randomSuffix } from "./random.ts";
-import { warnOnce } from "./warn.ts";
+import { randomSuffix } from "./runtime/random.ts";
+import { warnOnce } from "./runtime/warn.ts";
 
 /** Asks the server whether the user's connection is still in the database of its options. */
 export async function isInDatabase(client: UserClient, key: string): Promise<boolean> {

@@ -1,11 +1,18 @@
 import type { Command } from "@redlatch/core";
 import { isInDatabase } from "./database.ts";
 import type { UserClient } from "./driver.ts";
-import { describe, isDenial, notSent } from "./errors.ts";
-import { isWorkerd } from "./per-request.ts";
-import { warnOnce } from "./warn.ts";
+import { isDenial } from "./error-kinds.ts";
+import { describe, notSent } from "./errors.ts";
+import { isWorkerd } from "./runtime/per-request.ts";
+import { warnOnce } from "./runtime/warn.ts";
 
-/** Sends commands over the user's own connection while the server turns duplicates away, as after `client.auth()`. */
+/** Whether the user's connection can stand in for one of ours that has failed with `cause`. */
+export function canFallBack(client: UserClient, cause: unknown): boolean {
+  // In workerd the user's connection may belong to another request.
+  return client.isReady && !isWorkerd() && isDenial(cause, client);
+}
+
+/** Sends commands over the user's own connection while the server turns ours away, as after `client.auth()`. */
 export class Fallback {
   readonly #client: UserClient;
   #wasInDatabase = false;
@@ -20,22 +27,17 @@ export class Fallback {
     return this.#wasUsed;
   }
 
-  canHelp(cause: unknown): boolean {
-    // In workerd the user's connection may belong to another request.
-    return this.#client.isReady && !isWorkerd() && isDenial(cause, this.#client);
-  }
-
   /** @param denial - Why our own connection cannot be used. Thrown if the user's connection is no better. */
   async send(command: Command, key: string, denial: unknown): Promise<unknown> {
     if (!this.#wasInDatabase) await this.#checkDatabase(key, denial);
     this.#wasUsed = true;
     // Sent together, so that no select() comes between them.
-    const [isRight, reply] = await Promise.all([
+    const [isStillInDatabase, reply] = await Promise.all([
       isInDatabase(this.#client, key),
       this.#client.send(command),
     ]);
-    this.#wasInDatabase = isRight;
-    if (!isRight) throw this.#otherDatabase(denial);
+    this.#wasInDatabase = isStillInDatabase;
+    if (!isStillInDatabase) throw this.#otherDatabase(denial);
     warnOnce(
       `locks on ${this.#client.name} now share your client's connection, and waiting calls poll, because the server refuses another one (${describe(denial)}). Keep valid credentials in the client's URL or options`,
     );

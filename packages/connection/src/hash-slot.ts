@@ -4,6 +4,10 @@ declare const Buffer: { from(text: string): Uint8Array } | undefined;
 const encodeUtf8 = (text: string): Uint8Array =>
   typeof Buffer === "undefined" ? new TextEncoder().encode(text) : Buffer.from(text);
 
+const SLOT_COUNT = 16_384;
+const CRC_POLYNOMIAL = 0x1021;
+const CRC_TOP_BIT = 0x8000;
+
 /** Numbers of this length reach every slot. */
 const SUFFIX_DIGITS = 6;
 
@@ -18,9 +22,10 @@ export function computeHashSlot(key: string): number {
   let crc = 0;
   for (const byte of encodeUtf8(hashedPart(key))) {
     crc ^= byte << 8;
-    for (let bit = 0; bit < 8; bit++) crc = (crc << 1) ^ (crc & 0x8000 && 0x1021);
+    for (let bit = 0; bit < 8; bit++)
+      crc = crc & CRC_TOP_BIT ? (crc << 1) ^ CRC_POLYNOMIAL : crc << 1;
   }
-  return crc & 0x3fff;
+  return crc & (SLOT_COUNT - 1);
 }
 
 /**
@@ -34,7 +39,11 @@ export function colocate(key: string, lockKey: string, prefix = ""): string {
   const slot = computeHashSlot(prefix + lockKey);
   if (computeHashSlot(prefix + key) === slot) return key;
   const name = key.replace(/[%{}]/g, encodeURIComponent);
-  if (!prefix.includes("{")) return `${name}{${hashed.includes("}") ? findTag(slot) : hashed}}`;
+  if (!prefix.includes("{")) {
+    // A tag cannot contain `}`, so a number of the same slot takes its place.
+    const tag = hashed.includes("}") ? findTag(slot) : hashed;
+    return `${name}{${tag}}`;
+  }
   // After an unclosed `{` or a `{}`, no tag of ours counts. A CRC is linear, so a suffix can make up the difference.
   const difference = slot ^ computeHashSlot(`${prefix}${name}%${"\0".repeat(SUFFIX_DIGITS)}`);
   return `${name}%${findSuffix(difference)}`;
@@ -46,7 +55,8 @@ function createSearch(digits: number): (slot: number) => string {
   let next = 0;
   return (slot) => {
     while (!numbers.has(slot)) {
-      const number = `${next++}`.padStart(digits, "0");
+      const number = `${next}`.padStart(digits, "0");
+      next++;
       const found = computeHashSlot(number);
       if (!numbers.has(found)) numbers.set(found, number);
     }

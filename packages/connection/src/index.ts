@@ -1,12 +1,18 @@
-export { attach, perProcess } from "./attach.ts";
 export { isInDatabase, warnOfOtherDatabase } from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
-export { OPEN_TIMEOUT_MS } from "./duplicate.ts";
-export { hidePassword, markConnectionLost, notSent, STILL_CONNECTING } from "./errors.ts";
+export {
+  errorFields,
+  hidePassword,
+  markConnectionLost,
+  notSent,
+  STILL_CONNECTING,
+} from "./errors.ts";
 export { colocate, computeHashSlot } from "./hash-slot.ts";
-export { isWorkerd, perRequest } from "./per-request.ts";
-export { type Replication, resolveReplication } from "./replicas/replication.ts";
+export { type Replication, resolveReplication, sharedName } from "./replicas/replication.ts";
+export { attach, perProcess } from "./runtime/attach.ts";
+export { isWorkerd, perRequest } from "./runtime/per-request.ts";
+export { after, nextTick } from "./runtime/timer.ts";
+export { warnOnce } from "./runtime/warn.ts";
 export { Subscriber } from "./subscriber.ts";
 export { Supervisor } from "./supervisor.ts";
-export { after, nextTick } from "./timer.ts";
-export { warnOnce } from "./warn.ts";
+export { OPEN_TIMEOUT_MS } from "./time-limits.ts";

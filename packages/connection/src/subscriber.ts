@@ -1,8 +1,10 @@
 import type { Connector } from "./driver.ts";
-import { Duplicate, IDLE_MS, SILENCE_MS } from "./duplicate.ts";
-import { isDenial, notSent } from "./errors.ts";
-import { isWorkerd } from "./per-request.ts";
-import { after, startStopwatch } from "./timer.ts";
+import { isDenial } from "./error-kinds.ts";
+import { isConnectionLost, notSent } from "./errors.ts";
+import { OwnConnection } from "./own-connection.ts";
+import { isWorkerd } from "./runtime/per-request.ts";
+import { after, startStopwatch } from "./runtime/timer.ts";
+import { IDLE_MS, SILENCE_MS } from "./time-limits.ts";
 
 /** The pause before a lost connection is opened again. */
 const RETRY_MS = 250;
@@ -19,7 +21,7 @@ const CLEANUP_MS = 1_000;
 export class Subscriber {
   readonly #client: Connector;
   readonly #channels = new Map<string, Set<() => void>>();
-  #current: Duplicate | undefined;
+  #current: OwnConnection | undefined;
   /** Why the last connection has failed, and when to try another one. */
   #failure: { readonly cause: unknown; readonly untilMs: number } | undefined;
   #cancelReopen: (() => void) | undefined;
@@ -32,26 +34,22 @@ export class Subscriber {
 
   async subscribe(channel: string, listener: () => void): Promise<() => Promise<void>> {
     const client = this.#client;
-    const { cause, untilMs = 0 } = this.#failure ?? {};
-    if (!client.isOpen || performance.now() < untilMs) throw notSent(client.name, client, cause);
+    const failure = this.#failure;
+    const isPausing = failure !== undefined && performance.now() < failure.untilMs;
+    if (!client.isOpen || isPausing) throw notSent(client.name, client, failure?.cause);
     this.#reuseIdleConnection();
     // A new function for each call, so that a listener that is added twice counts as two subscriptions.
     const onMessage = (): void => listener();
-    this.#channels.set(channel, (this.#channels.get(channel) ?? new Set()).add(onMessage));
+    this.#addListener(channel, onMessage);
     try {
       await this.#subscribe(channel);
     } catch (error) {
-      if (isDenial(error, client) && !/NOPERM/.test(`${error}`)) this.#current?.close(error);
-      this.#remove(channel, onMessage);
+      const isLoginRefused = isDenial(error, client) && !/NOPERM/.test(`${error}`);
+      if (isLoginRefused) this.#current?.close(error);
+      this.#removeListener(channel, onMessage);
       throw error;
     }
-    return async () => {
-      if (!this.#remove(channel, onMessage)) return;
-      const unsubscribed = this.#unsubscribe(channel);
-      // The last subscription ends even without an answer, when its connection is closed.
-      if (this.#idle) unsubscribed.catch(() => this.#idle && this.close());
-      else await unsubscribed;
-    };
+    return () => this.#endSubscription(channel, onMessage);
   }
 
   /** Subscribes again to the channels that have lost their connection. */
@@ -81,48 +79,53 @@ export class Subscriber {
     const client = this.#client;
     const earlier = this.#current;
     if (earlier?.isReady && !isWorkerd()) {
-      if (await trySubscribe(earlier, channel)) return;
+      const outcome = await trySubscribe(earlier, channel);
+      if (outcome === "confirmed") return;
       if (earlier === this.#current) this.close();
       if (!client.isOpen) throw notSent(client.name, client, earlier.cause);
     }
-    const duplicate = this.#current ?? this.#connect(channel);
-    await duplicate.attempt;
-    if (!duplicate.isReady) throw notSent(client.name, client, duplicate.cause);
-    await duplicate.connection.subscribe(channel);
+    const connection = this.#current ?? this.#connect({ exceptChannel: channel });
+    await connection.attempt;
+    if (!connection.isReady) throw notSent(client.name, client, connection.cause);
+    await connection.driver.subscribe(channel);
   }
 
-  /** @param pending - A channel to which the caller subscribes by itself. */
-  #connect(pending?: string): Duplicate {
+  /** Opens a connection, and subscribes to all channels except the one to which the caller subscribes by itself. */
+  #connect({ exceptChannel }: { exceptChannel?: string } = {}): OwnConnection {
     this.close();
     this.#failure = undefined;
-    const onMessage = (channel: string): void => {
-      for (const listener of this.#channels.get(channel) ?? []) listener();
-    };
-    const duplicate: Duplicate = new Duplicate(
-      this.#client,
-      () => this.#noteLoss(duplicate),
-      onMessage,
-    );
-    const earlier = [...this.#channels.keys()].filter((channel) => channel !== pending);
-    duplicate.attempt.then(() => {
-      for (const channel of duplicate.isReady ? earlier : [])
-        if (this.#channels.has(channel))
-          duplicate.connection
-            .subscribe(channel)
-            // A message may have been missed between the two connections.
-            .then(() => onMessage(channel))
-            .catch(() => {});
+    const connection: OwnConnection = new OwnConnection(this.#client, {
+      onClose: () => this.#noteLoss(connection),
+      onMessage: (channel) => this.#notify(channel),
     });
-    this.#current = duplicate;
-    return duplicate;
+    const channels = [...this.#channels.keys()].filter((channel) => channel !== exceptChannel);
+    connection.attempt.then(() => this.#resubscribe(connection, channels));
+    this.#current = connection;
+    return connection;
   }
 
-  #noteLoss(duplicate: Duplicate): void {
-    if (duplicate !== this.#current) return;
+  #resubscribe(connection: OwnConnection, channels: readonly string[]): void {
+    if (!connection.isReady) return;
+    for (const channel of channels) {
+      if (!this.#channels.has(channel)) continue;
+      connection.driver
+        .subscribe(channel)
+        // A message may have been missed between the two connections.
+        .then(() => this.#notify(channel))
+        .catch(() => {});
+    }
+  }
+
+  #notify(channel: string): void {
+    for (const listener of this.#channels.get(channel) ?? []) listener();
+  }
+
+  #noteLoss(connection: OwnConnection): void {
+    if (connection !== this.#current) return;
     this.close();
     // Servers close idle connections. That is no reason to delay the next one.
     if (this.#channels.size === 0) return;
-    const { cause } = duplicate;
+    const { cause } = connection;
     const delayMs = isDenial(cause, this.#client) ? DENIED_RETRY_MS : RETRY_MS;
     this.#failure = { cause, untilMs: performance.now() + delayMs };
     this.#reopenAfter(delayMs);
@@ -132,13 +135,32 @@ export class Subscriber {
     this.#cancelReopen ??= after(delayMs, () => this.reopen());
   }
 
-  /** Returns whether that was the channel's last listener. */
-  #remove(channel: string, listener: () => void): boolean {
+  #addListener(channel: string, listener: () => void): void {
+    const listeners = this.#channels.get(channel) ?? new Set();
+    listeners.add(listener);
+    this.#channels.set(channel, listeners);
+  }
+
+  #removeListener(channel: string, listener: () => void): void {
     const listeners = this.#channels.get(channel);
-    if (!listeners?.delete(listener) || listeners.size > 0) return false;
-    this.#channels.delete(channel);
+    listeners?.delete(listener);
+    if (listeners?.size === 0) this.#channels.delete(channel);
     if (this.#channels.size === 0) this.#beginIdleTime();
-    return true;
+  }
+
+  async #endSubscription(channel: string, listener: () => void): Promise<void> {
+    if (!this.#channels.get(channel)?.has(listener)) return;
+    this.#removeListener(channel, listener);
+    if (this.#channels.has(channel)) return;
+    const unsubscribed = this.#unsubscribe(channel);
+    if (this.#idle) {
+      // The last subscription ends even without an answer, when its connection is closed.
+      unsubscribed.catch(() => {
+        if (this.#idle) this.close();
+      });
+    } else {
+      await unsubscribed;
+    }
   }
 
   #beginIdleTime(): void {
@@ -165,7 +187,7 @@ export class Subscriber {
   async #unsubscribe(channel: string): Promise<void> {
     const current = this.#current;
     if (!current?.isReady) return;
-    await current.connection.unsubscribe(channel).catch((error) => {
+    await current.driver.unsubscribe(channel).catch((error) => {
       if (!current.isReady) return;
       // An ACL without +unsubscribe leaves only one way to end a subscription.
       this.#reopenAfter(CLEANUP_MS);
@@ -174,15 +196,20 @@ export class Subscriber {
   }
 }
 
-/** Subscribes, and resolves with false if the connection is lost or silent. Rejects if the server refuses. */
-function trySubscribe(duplicate: Duplicate, channel: string): Promise<boolean> {
+/** Subscribes, and resolves with "unanswered" if the connection is lost or silent. Rejects if the server refuses. */
+function trySubscribe(
+  connection: OwnConnection,
+  channel: string,
+): Promise<"confirmed" | "unanswered"> {
   return new Promise((resolve, reject) => {
-    const cancelTimeout = after(SILENCE_MS, () => resolve(false));
-    const onError = (error: unknown): void =>
-      duplicate.isReady && !Object(error).isConnectionLost ? reject(error) : resolve(false);
-    duplicate.connection
+    const cancelTimeout = after(SILENCE_MS, () => resolve("unanswered"));
+    const onError = (error: unknown): void => {
+      if (!connection.isReady || isConnectionLost(error)) resolve("unanswered");
+      else reject(error);
+    };
+    connection.driver
       .subscribe(channel)
-      .then(() => resolve(true), onError)
+      .then(() => resolve("confirmed"), onError)
       .finally(cancelTimeout);
   });
 }

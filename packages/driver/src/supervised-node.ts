@@ -106,7 +106,10 @@ export function supervisedNode(
     if (canSubscribe === undefined)
       await supervisor
         .send(["PING"], { key: channel, signal: new AbortController().signal }, name)
-        .catch((error) => canSubscribe ?? Promise.reject(error));
+        .catch((error) => {
+          // A refused PING has opened the connection, too.
+          if (canSubscribe === undefined) throw error;
+        });
     if (!canSubscribe) throw new TypeError(`the connections of ${name} have no method subscribe`);
     return supervisor.subscribe(channel, listener);
   };

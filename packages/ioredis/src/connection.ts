@@ -75,7 +75,9 @@ function reportReady(driver: Driver, { onReady, onFailure }: ConnectionEvents): 
   driver.on("ready", async () => {
     // ioredis 5 waits for the answer to its greeting only if that contains CLIENT SETINFO.
     const isUnconfirmed = password && protocol !== 3 && disableClientInfo !== false;
-    await (selected ?? (isUnconfirmed && driver.call("ping").catch(() => {})));
+    let confirmation = selected;
+    if (!confirmation && isUnconfirmed) confirmation = driver.call("ping").catch(() => {});
+    await confirmation;
     if (driver.status === "ready") onReady();
   });
 }

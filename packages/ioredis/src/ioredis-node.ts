@@ -1,4 +1,4 @@
-import { attach, colocate, resolveReplication } from "@redlatch/connection";
+import { attach, colocate, resolveReplication, sharedName } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { asDriver, type IoredisClient } from "./client.ts";
 import { nodeName, serverAddress } from "./name.ts";
@@ -65,7 +65,7 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
       "minReplicas does not work with the Cluster of this ioredis, which hides the masters of its slots: use ioredis 5 or 6, or node-redis",
     );
   // Each client has an object of its own for its options, which is the same behind every Proxy.
-  const supervisor = attach(userClient.options, "supervisor", replication, () =>
+  const supervisor = attach(userClient.options, sharedName("supervisor", replication), () =>
     supervise(userClient, replication),
   );
   return {

@@ -29,7 +29,8 @@ export function createBatching(): (driver: Driver) => void {
     uncork();
   };
   return (driver) => {
-    if (count++ === 0) {
+    count++;
+    if (count === 1) {
       nextTick(endTick);
       if (!isBusy) return;
     }

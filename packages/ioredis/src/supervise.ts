@@ -39,7 +39,7 @@ function listen(client: Driver, supervisor: Supervisor): void {
     cause = undefined;
     supervisor.open();
   });
-  client.on("end", () => supervisor.close(cause));
+  client.on("end", () => supervisor.close({ cause }));
 }
 
 function asUserClient(client: Driver): UserClient {
@@ -59,7 +59,8 @@ function asUserClient(client: Driver): UserClient {
       return client.status === "ready" && usesOnlyMasters;
     },
     checkDatabase() {
-      if ((client.condition?.select ?? user.database) !== user.database) warnOfOtherDatabase(user);
+      const selected = client.condition?.select ?? user.database;
+      if (selected !== user.database) warnOfOtherDatabase(user);
     },
     send: (command) => call(client, command),
     connect(events) {

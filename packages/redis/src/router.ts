@@ -1,6 +1,7 @@
 import {
   after,
   computeHashSlot,
+  errorFields,
   isWorkerd,
   notSent,
   OPEN_TIMEOUT_MS,
@@ -19,6 +20,7 @@ import {
   isPool,
   isSentinel,
   lendsClient,
+  ON_MASTER,
   PLAIN_REPLY,
   type Pool,
   type Sentinel,
@@ -87,22 +89,23 @@ export class Router {
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {
     const driver = this.#driver;
     if (isSentinel(driver) && !lendsClient(driver))
-      return driver.sendCommand(false, command, PLAIN_REPLY);
+      return driver.sendCommand(ON_MASTER, command, PLAIN_REPLY);
     this.#lastUsed = undefined;
+    if (!driver.isOpen) throw notSent(name, driver, this.#cause);
     const master =
-      driver.isOpen &&
-      (this.#findMaster(options.key) ?? (await this.#waitForMaster(options.key, options.signal)));
+      this.#findMaster(options.key) ?? (await this.#waitForMaster(options.key, options.signal));
     if (!master) throw notSent(name, driver, this.#cause);
     this.#lastUsed = getSupervisor(master, this.#replication, driver);
     try {
       return await this.#lastUsed.send(command, options, name);
     } catch (error) {
-      const { message, code, cause } = error as Error & { code?: string };
+      const { message = "", code, cause } = errorFields(error);
       if (isCluster(driver) && /^(MOVED|ASK) /.test(message)) {
         // The command was not executed. The driver finds the new place of the key.
-        if (!this.#replication) return driver.sendCommand(options.key, false, command, PLAIN_REPLY);
+        if (!this.#replication)
+          return driver.sendCommand(options.key, ON_MASTER, command, PLAIN_REPLY);
         // It would not wait for the replicas, so it only gets a command that makes it update its slots.
-        await driver.sendCommand(options.key, false, ["PTTL", options.key]);
+        await driver.sendCommand(options.key, ON_MASTER, ["PTTL", options.key]);
         if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
       }
       if (code !== "NOT_SENT" || master.isOpen) throw error;

@@ -25,9 +25,12 @@ export function watchSelect(client: Client): (user: UserClient, key: string) => 
     if (!mayHaveChanged || !user.isReady || isWorkerd()) return;
     mayHaveChanged = false;
     isInDatabase(user, key).then(
-      (isUnchanged) => isUnchanged || warnOfOtherDatabase(user),
+      (isUnchanged) => {
+        if (!isUnchanged) warnOfOtherDatabase(user);
+      },
       (error) => {
-        mayHaveChanged ||= !/NOPERM|ACL|user executing/.test(String(error));
+        const isForbidden = /NOPERM|ACL|user executing/.test(String(error));
+        if (!isForbidden) mayHaveChanged = true;
       },
     );
   };

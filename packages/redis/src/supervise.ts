@@ -3,6 +3,7 @@ import {
   hidePassword,
   type Replication,
   Supervisor,
+  sharedName,
   type UserClient,
 } from "@redlatch/connection";
 import { type Client, type Driver, isCluster, isPool, PLAIN_REPLY } from "./client.ts";
@@ -20,16 +21,19 @@ export function getSupervisor(
   replication: Replication | undefined,
   owner?: Driver,
 ): Supervisor {
-  return attach(client, "supervisor", replication, () => {
+  return attach(client, sharedName("supervisor", replication), () => {
     const supervisor = new Supervisor(asUserClient(client, owner), replication);
     client.on("ready", () => supervisor.open());
     // Without a listener, an error would end the process.
     client.on("error", (cause) => {
       hidePassword(cause);
-      if (!client.isOpen) supervisor.close(cause);
+      if (!client.isOpen) supervisor.close({ cause });
     });
-    // An open pool closes clients that it no longer needs. That must not fail commands in flight.
-    client.on("end", () => supervisor.close(undefined, owner && isPool(owner) && owner.isOpen));
+    client.on("end", () => {
+      // An open pool closes clients that it no longer needs. That must not fail commands in flight.
+      const isInOpenPool = owner !== undefined && isPool(owner) && owner.isOpen;
+      supervisor.close({ drains: isInOpenPool });
+    });
     client.on("connect", () => supervisor.open());
     supervisor.open();
     return supervisor;

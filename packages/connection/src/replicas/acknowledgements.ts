@@ -1,9 +1,9 @@
 import type { Command } from "@redlatch/core";
 import type { Master } from "../driver.ts";
-import { describe, notReplicated } from "../errors.ts";
+import { describe, isConnectionLost, notReplicated } from "../errors.ts";
 import { colocate, computeHashSlot } from "../hash-slot.ts";
-import { randomSuffix } from "../random.ts";
-import { afterThisTick } from "../timer.ts";
+import { randomSuffix } from "../runtime/random.ts";
+import { afterThisTick } from "../runtime/timer.ts";
 import type { Replication } from "./replication.ts";
 
 /** The scripts that share a WAIT. */
@@ -45,7 +45,7 @@ export class Acknowledgements {
 
   /** Sends a script, and resolves with its reply once enough replicas have acknowledged it. */
   async send(script: Command, key: string): Promise<unknown> {
-    this.#next ??= this.#waitNext(key);
+    this.#next ??= this.#startBatch(key);
     const { acknowledged, answeredKeys } = this.#next;
     const reply = await this.#master.send(script, key);
     answeredKeys.push(key);
@@ -53,7 +53,8 @@ export class Acknowledgements {
     return reply;
   }
 
-  #waitNext(key: string): Batch {
+  /** Plans a WAIT for the end of this tick, or for the end of the tick in which the running WAIT is answered. */
+  #startBatch(key: string): Batch {
     const answeredKeys: string[] = [];
     const start = this.#running?.then(afterThisTick) ?? afterThisTick();
     const acknowledged = start.then(() => {
@@ -93,17 +94,17 @@ export class Acknowledgements {
   /** While a Cluster moves a slot, the master refuses new keys in it. That must not fail the scripts of other slots. */
   #tryOtherSlot(refusal: unknown, refusedKey: string, spareKeys: readonly string[]): Promise<void> {
     if (!/^(ASK|MOVED) /.test(describe(refusal))) throw explainError(refusal);
-    const slotOf = (key: string): number => computeHashSlot((this.#keyPrefix ?? "") + key);
+    const computeSlot = (key: string): number => computeHashSlot((this.#keyPrefix ?? "") + key);
     const known = this.#lastKey === undefined ? spareKeys : [...spareKeys, this.#lastKey];
     this.#lastKey = undefined;
-    const [next, ...others] = known.filter((key) => slotOf(key) !== slotOf(refusedKey));
+    const [next, ...others] = known.filter((key) => computeSlot(key) !== computeSlot(refusedKey));
     if (next === undefined) throw explainError(refusal);
     return this.#wait(next, others);
   }
 }
 
 function explainError(cause: unknown): unknown {
-  if (Object(cause).isConnectionLost) return cause;
+  if (isConnectionLost(cause)) return cause;
   // Without the server's words, which the core would take for a refusal of the script.
   const reason = describe(cause).startsWith("NOPERM") ? "allow +wait and +set" : describe(cause);
   return notReplicated(`cannot wait for the replicas (minReplicas): ${reason}`, { cause });

@@ -1,4 +1,4 @@
-import { warnOnce } from "../warn.ts";
+import { warnOnce } from "../runtime/warn.ts";
 
 /** How many replicas have to acknowledge a script, and how long they may take. */
 export interface Replication {
@@ -37,3 +37,10 @@ export function resolveReplication(options: ReplicationOptions): Replication | u
   // With 0, WAIT would block forever.
   return { minReplicas, waitTimeoutMs: Math.max(1, Math.floor(timeoutMs * WAIT_SHARE)) };
 }
+
+/**
+ * Returns the name under which nodes share an attached object. Nodes with different replication get different names, and
+ * so different connections, because the WAIT of one must not block another.
+ */
+export const sharedName = (name: string, replication: Replication | undefined): string =>
+  replication ? `${name}.${replication.minReplicas}.${replication.waitTimeoutMs}` : name;

@@ -1,6 +1,6 @@
 import type { Command } from "@redlatch/core";
 import type { Connection, Master, UserClient } from "../driver.ts";
-import { describe } from "../errors.ts";
+import { describe, markNotSent } from "../errors.ts";
 import { Acknowledgements } from "./acknowledgements.ts";
 import type { Replication } from "./replication.ts";
 
@@ -38,7 +38,7 @@ function awaitReplicas(
         : undefined;
     },
     send(command, firstKey) {
-      const [name, , , key] = command;
+      const [name, _script, _keyCount, key] = command;
       // Every vote is the reply to a script.
       if (!name.startsWith("EVAL") || key === undefined) return connection.send(command, firstKey);
       if (!connection.findMaster) return sendTo(connection, command, key);
@@ -63,5 +63,5 @@ async function runOnMaster(
   await cluster.send(["PTTL", key], key);
   const master = cluster.findMaster?.(key);
   if (master) return send(master);
-  throw Object.assign(new Error("no connection to the master of the key"), { code: "NOT_SENT" });
+  throw markNotSent(new Error("no connection to the master of the key"));
 }

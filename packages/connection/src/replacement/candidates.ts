@@ -1,16 +1,17 @@
-import type { Connector } from "./driver.ts";
-import { Duplicate, OPEN_TIMEOUT_MS, SILENCE_MS } from "./duplicate.ts";
-import { after } from "./timer.ts";
+import type { Connector } from "../driver.ts";
+import { OwnConnection } from "../own-connection.ts";
+import { after } from "../runtime/timer.ts";
+import { OPEN_TIMEOUT_MS, SILENCE_MS } from "../time-limits.ts";
 import type { Trial } from "./trials.ts";
 
 interface CandidateOwner {
   /** Whether any connection will do, so that it needs no trial. */
-  isInNeed(): boolean;
-  /** The last attempt has had its time without success. */
+  takesAnyConnection(): boolean;
+  /** The last attempt has not succeeded within `SILENCE_MS`. */
   onOverdue(): void;
-  onSuccess(candidate: Duplicate): void;
+  onSuccess(candidate: OwnConnection): void;
   /** A connection could not be opened, or was lost during its trial. */
-  onFailure(candidate: Duplicate): void;
+  onFailure(candidate: OwnConnection): void;
 }
 
 /**
@@ -20,9 +21,9 @@ interface CandidateOwner {
 export class Candidates {
   readonly #client: Connector;
   readonly #owner: CandidateOwner;
-  readonly #all = new Set<Duplicate>();
+  readonly #all = new Set<OwnConnection>();
   /** The last attempt, until it is overdue. */
-  #newest: Duplicate | undefined;
+  #newest: OwnConnection | undefined;
   #cancelOverdue = (): void => {};
 
   constructor(client: Connector, owner: CandidateOwner) {
@@ -39,31 +40,30 @@ export class Candidates {
     return !this.#newest || !this.#all.has(this.#newest);
   }
 
-  hasOlderThan({ startedMs }: Duplicate): boolean {
+  hasOlderThan({ startedMs }: OwnConnection): boolean {
     return [...this.#all].some((candidate) => candidate.startedMs < startedMs);
   }
 
   /** Starts an attempt, and resolves when it is over. The first one that succeeds ends all others. */
   async start(trial: Trial): Promise<void> {
-    const candidate = new Duplicate(this.#client);
-    this.#all.add(candidate);
-    this.#newest = candidate;
-    this.#cancelOverdue();
-    this.#cancelOverdue = after(SILENCE_MS, () => {
-      this.#newest = undefined;
-      this.#owner.onOverdue();
-    });
+    const candidate = this.#add();
     await candidate.attempt;
-    const hasPassed = candidate.isReady && !this.#owner.isInNeed() && (await run(trial, candidate));
-    if (!this.#all.delete(candidate)) return;
-    if (candidate.isReady && (hasPassed || this.#owner.isInNeed())) {
+    let hasPassed = false;
+    if (candidate.isReady && !this.#owner.takesAnyConnection())
+      hasPassed = await runTrial(trial, candidate);
+
+    const wasCancelled = !this.#all.has(candidate);
+    if (wasCancelled) return;
+    this.#all.delete(candidate);
+    if (!candidate.isReady) {
+      candidate.close();
+      this.#owner.onFailure(candidate);
+    } else if (hasPassed || this.#owner.takesAnyConnection()) {
       this.close();
       this.#owner.onSuccess(candidate);
-      return;
+    } else {
+      candidate.close();
     }
-    const hasFailed = !candidate.isReady;
-    candidate.close();
-    if (hasFailed) this.#owner.onFailure(candidate);
   }
 
   close(): void {
@@ -71,9 +71,21 @@ export class Candidates {
     this.#all.clear();
     this.#cancelOverdue();
   }
+
+  #add(): OwnConnection {
+    const candidate = new OwnConnection(this.#client);
+    this.#all.add(candidate);
+    this.#newest = candidate;
+    this.#cancelOverdue();
+    this.#cancelOverdue = after(SILENCE_MS, () => {
+      this.#newest = undefined;
+      this.#owner.onOverdue();
+    });
+    return candidate;
+  }
 }
 
-function run(trial: Trial, candidate: Duplicate): Promise<boolean> {
+function runTrial(trial: Trial, candidate: OwnConnection): Promise<boolean> {
   const cancelTimeout = after(OPEN_TIMEOUT_MS, () => candidate.close());
   return trial(candidate).finally(cancelTimeout);
 }

@@ -1,4 +1,4 @@
-/** Spaces out something that is asked for again and again. */
+/** The pauses between repeated attempts. */
 export class Backoff {
   readonly #firstMs: number;
   readonly #maxMs: number;
@@ -11,14 +11,14 @@ export class Backoff {
     this.#maxMs = maxMs;
   }
 
-  /** Returns whether the pause is over. If so, the next one begins. */
-  tryPass(): boolean {
+  get isPausing(): boolean {
+    return performance.now() - this.#lastMs < this.#delayMs;
+  }
+
+  startPause(): void {
     const nowMs = performance.now();
-    const elapsedMs = nowMs - this.#lastMs;
-    if (elapsedMs < this.#delayMs) return false;
-    const wasQuiet = elapsedMs > 2 * this.#maxMs;
+    const wasQuiet = nowMs - this.#lastMs > 2 * this.#maxMs;
     this.#delayMs = wasQuiet ? this.#firstMs : Math.min(2 * this.#delayMs, this.#maxMs);
     this.#lastMs = nowMs;
-    return true;
   }
 }

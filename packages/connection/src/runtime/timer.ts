@@ -1,4 +1,4 @@
-import { startTimer } from "../../core/src/runtime/clock.ts";
+import { startTimer } from "../../../core/src/runtime/clock.ts";
 
 type Defer = (call: () => void) => void;
 
@@ -11,13 +11,16 @@ export const nextTick: Defer = process?.nextTick?.bind(process) ?? ((call) => qu
 export const afterThisTick = (): Promise<void> => new Promise(nextTick);
 
 /** Calls back after `ms`, without keeping the process alive. Returns a function that cancels the call. */
-export const after = (ms: number, callback: () => void): (() => void) =>
-  startTimer(ms, callback, true);
+export function after(ms: number, callback: () => void): () => void {
+  const isInBackground = true;
+  return startTimer(ms, callback, isInBackground);
+}
 
 export const sleep = (ms: number): Promise<void> => new Promise((resolve) => after(ms, resolve));
 
 /** Returns a function that reads the milliseconds since now. Only the wall clock counts while a machine is suspended. */
 export function startStopwatch(): () => number {
-  const [monotonicMs, wallMs] = [performance.now(), Date.now()];
+  const monotonicMs = performance.now();
+  const wallMs = Date.now();
   return () => Math.max(performance.now() - monotonicMs, Date.now() - wallMs);
 }

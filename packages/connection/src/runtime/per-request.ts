@@ -11,8 +11,18 @@ export const isWorkerd = (): boolean => "WebSocketPair" in globalThis;
  * timers end with the request that made them. A Durable Object counts as one request.
  */
 export function perRequest<Value>(create: () => Value): () => Value {
-  let shared: Value | undefined;
-  if (!isWorkerd()) return () => (shared ??= create());
+  return isWorkerd() ? createForEachRequest(create) : createOnce(create);
+}
+
+function createOnce<Value>(create: () => Value): () => Value {
+  let value: Value | undefined;
+  return () => {
+    value ??= create();
+    return value;
+  };
+}
+
+function createForEachRequest<Value>(create: () => Value): () => Value {
   let requests: { readonly marker: WebSocket; readonly value: Value }[] = [];
   return () => {
     const known = requests.find(({ marker }) => belongsToThisRequest(marker));

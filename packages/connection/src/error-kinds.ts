@@ -1,0 +1,28 @@
+import type { Connector } from "./driver.ts";
+import { describe, hasRun } from "./errors.ts";
+
+// What the text of a driver's error says about the server. Valkey GLIDE replaces some of Redis' error codes with names of
+// its own, so these functions also look for the words behind a code.
+
+/** Whether a replica has refused a command, before that could change anything. */
+export const isReplica = (error: unknown): boolean =>
+  /You can't write against|MASTER is down/.test(describe(error));
+
+/**
+ * Whether the server cannot store locks at the moment. It may be an old primary, or the only one and about to recover.
+ * Unless the error says `hasRun`, the command has changed nothing.
+ */
+export const cannotStore = (error: unknown): boolean =>
+  hasRun(error) ||
+  /^LOADING |is loading the dataset|Not enough good replicas/.test(describe(error));
+
+/** Whether the driver has given up waiting for an answer. */
+export const isTimeout = (error: unknown): boolean => /timed? ?out\b/i.test(describe(error));
+
+/** Whether the server has turned our connection away for a reason that need not apply to the user's own connection. */
+export function isDenial(cause: unknown, { hasCredentials }: Connector): boolean {
+  const reason = describe(cause);
+  if (/\b(WRONGPASS|NOAUTH) |invalid password/.test(reason)) return true;
+  // Our connection is the default user, while the client may have logged in with auth().
+  return !hasCredentials && reason.startsWith("NOPERM ");
+}

@@ -1,0 +1,121 @@
+import type { Command } from "@redlatch/core";
+import type { Connection, Connector } from "./driver.ts";
+import { isTimeout } from "./error-kinds.ts";
+import { STILL_CONNECTING } from "./errors.ts";
+import { after } from "./runtime/timer.ts";
+import { OPEN_TIMEOUT_MS } from "./time-limits.ts";
+
+interface Listeners {
+  /** Called once, whether the connection was lost, was closed, or could not be opened. */
+  onClose?(): void;
+  onMessage?(channel: string): void;
+}
+
+interface WatchedCommand {
+  readonly key: string;
+  readonly sentMs: number;
+  /** Whether the driver has given up on it. It then stays watched until any command gets an answer. */
+  isGivenUp: boolean;
+}
+
+/** A connection of our own, from the attempt to open it to its end. */
+export class OwnConnection {
+  readonly startedMs: number = performance.now();
+  /** The connection as the adapter provides it. Commands that are sent directly on it are not watched. */
+  readonly driver: Connection;
+  /** Resolves when the attempt to connect is over, also if it has failed. */
+  readonly attempt: Promise<void>;
+  readonly #listeners: Listeners;
+  #cause: unknown;
+  #pendingCount = 0;
+  #watched: WatchedCommand | undefined;
+  #state: "opening" | "open" | "draining" | "closed" = "opening";
+  #endAttempt = (): void => {};
+
+  constructor(client: Connector, listeners: Listeners = {}) {
+    this.#listeners = listeners;
+    this.driver = client.connect({
+      onReady: () => {
+        if (this.#state === "opening") this.#state = "open";
+        this.#endAttempt();
+      },
+      onFailure: (cause) => this.close(cause),
+      onMessage: (channel) => listeners.onMessage?.(channel),
+    });
+    const cancelTimeout = after(OPEN_TIMEOUT_MS, () => this.close(new Error(STILL_CONNECTING)));
+    this.attempt = new Promise<void>((resolve) => {
+      this.#endAttempt = resolve;
+    }).then(cancelTimeout);
+  }
+
+  get isReady(): boolean {
+    return this.#state === "open" && this.driver.isReady;
+  }
+
+  get isClosed(): boolean {
+    return this.#state === "closed";
+  }
+
+  /** Why it was lost or could not be opened. */
+  get cause(): unknown {
+    return this.#cause;
+  }
+
+  /** The number of unanswered commands. */
+  get pendingCount(): number {
+    return this.#pendingCount;
+  }
+
+  /** One unanswered command. Other answers prove nothing: in a Cluster they may come from other masters. */
+  get watched(): Readonly<WatchedCommand> | undefined {
+    return this.#watched;
+  }
+
+  /** @param onError - Works like a `catch` on the result, without another promise for each command. */
+  send(command: Command, key: string, onError: (error: unknown) => unknown): Promise<unknown> {
+    const isWatched = !this.#watched;
+    this.#watched ??= { key, sentMs: performance.now(), isGivenUp: false };
+    this.#pendingCount++;
+    return this.driver.send(command, key).then(
+      (reply) => {
+        this.#endCommand({ isWatched, isAnswered: true });
+        return reply;
+      },
+      (error) => {
+        this.#endCommand({ isWatched, isAnswered: !isTimeout(error) });
+        return onError(error);
+      },
+    );
+  }
+
+  /** Resolves when the server of `key` has answered, also with an error, or when the connection is lost. */
+  async probe(key: string): Promise<void> {
+    await this.driver.send(["PTTL", key], key).catch(() => {});
+  }
+
+  /** Closes after the last answer, because the core has to learn of keys that were set late. */
+  drain(): void {
+    if (this.#pendingCount === 0) this.close();
+    else if (this.#state === "open") this.#state = "draining";
+  }
+
+  close(cause?: unknown): void {
+    if (this.#state === "closed") return;
+    this.#state = "closed";
+    this.#cause = cause;
+    this.driver.close();
+    this.#endAttempt();
+    this.#listeners.onClose?.();
+  }
+
+  #endCommand({ isWatched, isAnswered }: { isWatched: boolean; isAnswered: boolean }): void {
+    const watched = this.#watched;
+    if (watched && (isWatched || watched.isGivenUp)) {
+      if (isAnswered) this.#watched = undefined;
+      else watched.isGivenUp = true;
+    }
+    this.#pendingCount--;
+    // The close is delayed, because the node must not count as ordered while the core handles this answer.
+    if (this.#pendingCount === 0 && this.#state === "draining") after(0, () => this.close());
+  }
+}

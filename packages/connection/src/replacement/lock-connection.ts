@@ -1,0 +1,208 @@
+import type { UserClient } from "../driver.ts";
+import { describeAttempt } from "../errors.ts";
+import { canFallBack } from "../fallback.ts";
+import type { OwnConnection } from "../own-connection.ts";
+import { after, sleep } from "../runtime/timer.ts";
+import { GRACE_MS, IDLE_MS, SILENCE_MS } from "../time-limits.ts";
+import { Backoff } from "./backoff.ts";
+import { Candidates } from "./candidates.ts";
+import { raceSilence, tryWrite } from "./trials.ts";
+import { WaitingCommands } from "./waiting-commands.ts";
+
+/** The least time from the start of a failed attempt to connect to the next one. */
+const RETRY_MS = 100;
+/** The same while the user's connection stands in. The server logs each failed login. */
+const DENIED_RETRY_MS = 5_000;
+/** The least time between two connections that are opened because the server refuses locks. */
+const REFUSED_RETRY_MS = 500;
+/** It grows to this while the server cannot store locks, which may last as long as the maintenance of a replica. */
+const MAX_REFUSED_RETRY_MS = 3_000;
+
+export interface CloseOptions {
+  /** Why the user's client has closed. */
+  readonly cause?: unknown;
+  /** Whether commands in flight still get their answers. */
+  readonly drains?: boolean;
+}
+
+/**
+ * Decides which connection carries the lock commands. Commands drive everything: they open the connection, check an idle
+ * one, and replace one that is silent or leads to an old primary. The client's reconnect delay plays no part.
+ */
+export class LockConnection {
+  readonly waiting: WaitingCommands = new WaitingCommands();
+  readonly #client: UserClient;
+  readonly #onReplacement: () => void;
+  readonly #candidates: Candidates;
+  readonly #replicaBackoff = new Backoff(REFUSED_RETRY_MS);
+  readonly #searchBackoff = new Backoff(REFUSED_RETRY_MS, MAX_REFUSED_RETRY_MS);
+  #current: OwnConnection | undefined;
+  /** Replaced connections, which may still answer. */
+  #replaced: OwnConnection[] = [];
+  #failureCause: unknown;
+  /** When the last attempt to connect has started, if it has failed. */
+  #failedAttemptMs: number | undefined;
+  #usedMs = 0;
+  #search: Promise<void> | undefined;
+
+  /** @param onReplacement - Called when a new connection takes the place of another. It may lead to another server. */
+  constructor(client: UserClient, onReplacement: () => void) {
+    this.#client = client;
+    this.#onReplacement = onReplacement;
+    this.#candidates = new Candidates(client, {
+      takesAnyConnection: () => !this.#current?.isReady || !this.waiting.isEmpty,
+      onOverdue: () => {
+        if (!this.waiting.isEmpty || this.#isSilent(performance.now())) this.#connectIfDue();
+      },
+      onSuccess: (candidate) => this.#adopt(candidate),
+      onFailure: (candidate) => this.#noteFailure(candidate),
+    });
+  }
+
+  /** The connection that was adopted last. It may have ended since. */
+  get current(): OwnConnection | undefined {
+    return this.#current;
+  }
+
+  /** Why the last attempt to connect has failed, or why the user's client has closed. */
+  get failureCause(): unknown {
+    return this.#failureCause;
+  }
+
+  /** Set while refused commands wait for a connection to a better server. */
+  get search(): Promise<void> | undefined {
+    return this.#search;
+  }
+
+  /** Why commands are waiting, if they are. */
+  get notReady(): string | undefined {
+    if (this.waiting.isEmpty) return this.#current?.driver.notReady;
+    if (this.#current?.isReady) return "checking an idle connection";
+    return describeAttempt(this.#failureCause);
+  }
+
+  /** Whether no command can overtake another one on a second connection. */
+  get isOrdered(): boolean {
+    return this.#replaced.every(({ isClosed }) => isClosed) && !this.#search;
+  }
+
+  /** Connects ahead of the next command. */
+  open(): void {
+    this.#forgetFailure();
+    if (!this.#current?.isReady) this.#connectIfDue();
+  }
+
+  close({ cause, drains }: CloseOptions): void {
+    this.#candidates.close();
+    this.#failureCause = cause;
+    this.#failedAttemptMs = undefined;
+    for (const connection of [this.#current, ...this.#replaced]) {
+      if (drains) connection?.drain();
+      else connection?.close(cause);
+    }
+    this.waiting.dispatchAll();
+  }
+
+  /** Call it before each command. Opens, checks or replaces the connection if necessary, and says what the command does. */
+  prepare(key: string, nowMs: number): "dispatch" | "wait" {
+    const current = this.#current;
+    const wasIdle = nowMs - this.#usedMs > IDLE_MS;
+    this.#usedMs = nowMs;
+    if (!this.#client.isOpen) return "dispatch";
+    if (!current?.isReady) {
+      this.#connectIfDue();
+      return this.#candidates.isEmpty && this.waiting.isEmpty ? "dispatch" : "wait";
+    }
+    if (!this.waiting.isEmpty) return "wait";
+    if (wasIdle) {
+      this.#checkIdle(current, key);
+      return "wait";
+    }
+    if (this.#isSilent(nowMs)) this.#connectIfDue();
+    return "dispatch";
+  }
+
+  /** Gives up a connection whose server has become a replica, as after the failover of a managed service. */
+  leaveReplica(connection: OwnConnection): void {
+    if (!connection.isReady || this.#replicaBackoff.isPausing) return;
+    this.#replicaBackoff.startPause();
+    connection.drain();
+  }
+
+  /**
+   * Tries whether the address leads to a server that can store locks. The connection stays until then, because its
+   * server may recover, and may admit no other one.
+   */
+  searchBetterServer(connection: OwnConnection, key: string): void {
+    if (this.#client.isInCluster || !connection.isReady) return;
+    if (!this.#mayConnect() || this.#searchBackoff.isPausing) return;
+    this.#searchBackoff.startPause();
+    const trial = tryWrite(key, this.#client.keyPrefix);
+    this.#search = Promise.race([this.#candidates.start(trial), sleep(GRACE_MS)]);
+    this.#search.then(() => {
+      this.#search = undefined;
+    });
+  }
+
+  /** Whether a command has long been unanswered on a connection that is still in use. */
+  #isSilent(nowMs: number): boolean {
+    const watched = this.#current?.watched;
+    if (!watched) return false;
+    return nowMs - watched.sentMs > SILENCE_MS && nowMs - this.#usedMs < IDLE_MS;
+  }
+
+  /** Probes an idle connection. If that takes long, a new one races it for the waiting commands. */
+  async #checkIdle(idle: OwnConnection, key: string): Promise<void> {
+    const cancelRace = after(GRACE_MS, () => this.#connectIfDue());
+    await idle.probe(key);
+    cancelRace();
+    if (idle !== this.#current) return;
+    if (idle.isReady) this.waiting.dispatchAll();
+    else this.#connectForWaiting();
+  }
+
+  /** Tries to connect for the waiting commands. Without an attempt in progress, they have nothing to wait for. */
+  #connectForWaiting(): void {
+    this.#connectIfDue();
+    if (this.#candidates.isEmpty) this.waiting.dispatchAll();
+  }
+
+  #connectIfDue(): void {
+    if (this.#mayConnect()) this.#candidates.start(raceSilence(this.#current));
+  }
+
+  #mayConnect(): boolean {
+    if (!this.#candidates.mayStart || !this.#client.isOpen) return false;
+    if (this.#failedAttemptMs === undefined) return true;
+    const delayMs = canFallBack(this.#client, this.#failureCause) ? DENIED_RETRY_MS : RETRY_MS;
+    return performance.now() - this.#failedAttemptMs >= delayMs;
+  }
+
+  #adopt(candidate: OwnConnection): void {
+    const previous = this.#current;
+    if (previous) {
+      previous.drain();
+      this.#replaced = [...this.#replaced, previous].filter(({ isClosed }) => !isClosed);
+      this.#onReplacement();
+    }
+    this.#current = candidate;
+    this.#forgetFailure();
+    this.#usedMs = performance.now();
+    this.waiting.dispatchAll();
+  }
+
+  #noteFailure(candidate: OwnConnection): void {
+    this.#failureCause = candidate.cause;
+    this.#failedAttemptMs = candidate.startedMs;
+    // A slow handshake may still succeed, for example because it took the server's last free connection.
+    if (this.#candidates.hasOlderThan(candidate)) return;
+    // Later commands get another attempt: the server may be back, or the process was frozen during this one.
+    this.waiting.dispatchOlderThan(candidate.startedMs + RETRY_MS);
+    if (!this.waiting.isEmpty) this.#connectForWaiting();
+  }
+
+  #forgetFailure(): void {
+    this.#failureCause = undefined;
+    this.#failedAttemptMs = undefined;
+  }
+}

@@ -1,0 +1,113 @@
+import type { Command, SendOptions } from "@redlatch/core";
+import type { UserClient } from "./driver.ts";
+import { cannotStore, isReplica } from "./error-kinds.ts";
+import { connectionLost, hasRun, isConnectionLost, notSent } from "./errors.ts";
+import { canFallBack, Fallback } from "./fallback.ts";
+import type { OwnConnection } from "./own-connection.ts";
+import type { LockConnection } from "./replacement/lock-connection.ts";
+import { SILENCE_MS } from "./time-limits.ts";
+
+/** How many commands may wait for a silent server. Some have to, so that releases follow the locks they undo. */
+const MAX_BACKLOG = 1_000;
+
+interface Call {
+  readonly command: Command;
+  readonly options: SendOptions;
+  /** For errors. Nodes with different names may share a sender. */
+  readonly nodeName: string;
+  /** Whether an old primary has refused this command already. */
+  readonly isRedirected: boolean;
+}
+
+/** Sends the lock commands of a client over a connection of our own, so that they run in order and at most once. */
+export class Sender {
+  readonly connection: LockConnection;
+  readonly #client: UserClient;
+  readonly #fallback: Fallback;
+
+  constructor(client: UserClient, connection: LockConnection) {
+    this.connection = connection;
+    this.#client = client;
+    this.#fallback = new Fallback(client);
+  }
+
+  get isOrdered(): boolean {
+    return this.connection.isOrdered && this.isAtMostOnce;
+  }
+
+  get isAtMostOnce(): boolean {
+    return !this.#fallback.wasUsed;
+  }
+
+  send(call: Call): Promise<unknown> {
+    const { options } = call;
+    // The usual path avoids the signal: the core creates it on demand, which costs more than a command.
+    if (!this.connection.current && options.signal.aborted)
+      return Promise.reject(options.signal.reason);
+    const nowMs = performance.now();
+    const nextStep = this.connection.prepare(options.key, nowMs);
+    return nextStep === "wait" ? this.#dispatchLater(call, nowMs) : this.#dispatch(call);
+  }
+
+  #dispatchLater(call: Call, nowMs: number): Promise<unknown> {
+    const { waiting, failureCause } = this.connection;
+    if (isOverloaded(waiting.count, waiting.oldestSinceMs))
+      return Promise.reject(notSent(call.nodeName, this.#client, failureCause));
+    return new Promise((resolve, reject) => {
+      const { signal } = call.options;
+      const dispatch = (): void => {
+        if (signal.aborted) reject(signal.reason);
+        else resolve(this.#dispatch(call));
+      };
+      waiting.add({ sinceMs: nowMs, dispatch });
+    });
+  }
+
+  #dispatch(call: Call): Promise<unknown> {
+    const client = this.#client;
+    const { current } = this.connection;
+    if (!current?.isReady || !client.isOpen) return this.#fallBackOrReject(call);
+    // The other masters of a Cluster may still answer.
+    if (!client.hasSeveralMasters && isOverloaded(current.pendingCount, current.watched?.sentMs))
+      return Promise.reject(
+        notSent(call.nodeName, client, new Error("the server does not answer")),
+      );
+    const { key } = call.options;
+    client.checkDatabase(key);
+    return current.send(call.command, key, (error) => this.#recover(call, current, error));
+  }
+
+  #fallBackOrReject({ command, options, nodeName }: Call): Promise<unknown> {
+    const { failureCause } = this.connection;
+    const error = notSent(nodeName, this.#client, failureCause);
+    if (!canFallBack(this.#client, failureCause)) return Promise.reject(error);
+    return this.#fallback.send(command, options.key, error);
+  }
+
+  /** Sends a failed command over another connection if it has not run and that may help. Otherwise throws. */
+  #recover(call: Call, used: OwnConnection, error: unknown): Promise<unknown> {
+    const { key } = call.options;
+    if (canFallBack(this.#client, error)) return this.#fallback.send(call.command, key, error);
+    if (isConnectionLost(error)) throw error;
+    if (!used.driver.isReady) throw connectionLost(call.nodeName, used.cause ?? error);
+
+    if (isReplica(error)) this.connection.leaveReplica(used);
+    else if (cannotStore(error)) this.connection.searchBetterServer(used, key);
+    else throw error;
+
+    // If the server has refused only what waits for the replicas, the script itself has run.
+    if (hasRun(error) || call.isRedirected) throw error;
+    const { search } = this.connection;
+    if (search) return search.then(() => this.#redirect(call, used, error));
+    return this.#redirect(call, used, error);
+  }
+
+  /** Sends a refused command again, if the connection that it has used was given up. */
+  #redirect(call: Call, used: OwnConnection, refusal: unknown): Promise<unknown> {
+    if (used.isReady || call.options.signal.aborted) return Promise.reject(refusal);
+    return this.send({ ...call, isRedirected: true });
+  }
+}
+
+const isOverloaded = (backlog: number, sinceMs: number | undefined): boolean =>
+  backlog > MAX_BACKLOG && sinceMs !== undefined && performance.now() - sinceMs > SILENCE_MS;

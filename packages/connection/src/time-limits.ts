@@ -1,0 +1,8 @@
+/** Limits an attempt to connect, as a server may accept a connection and never answer. */
+export const OPEN_TIMEOUT_MS = 10_000;
+/** How long a command or an attempt to connect may be unanswered before another connection is tried. */
+export const SILENCE_MS = 2_000;
+/** How long a connection that is in doubt gets to prove itself. */
+export const GRACE_MS = 200;
+/** A connection that was not used for this long may be dead: firewalls drop it, and a frozen process misses its end. */
+export const IDLE_MS = 30_000;
