@@ -1,5 +1,5 @@
 import type { Connector } from "./driver.ts";
-import { describe, hasRun } from "./errors.ts";
+import { describe, errorFields, hasRun } from "./errors.ts";
 
 // What the text of a driver's error says about the server. Valkey GLIDE replaces some of Redis' error codes with names of
 // its own, so these functions also look for the words behind a code.
@@ -16,8 +16,20 @@ export const cannotStore = (error: unknown): boolean =>
   hasRun(error) ||
   /^LOADING |is loading the dataset|Not enough good replicas/.test(describe(error));
 
-/** Whether the driver has given up waiting for an answer. */
-export const isTimeout = (error: unknown): boolean => /timed? ?out\b/i.test(describe(error));
+/** A list, because the errors of sockets begin with capitals, too: "EPIPE broken pipe", "TLS connection closed". */
+const REDIS_CODES =
+  /\b(ASK|BUSY|CLUSTERDOWN|CROSSSLOT|ERR|LOADING|MASTERDOWN|MISCONF|MOVED|NOAUTH|NOPERM|NOREPLICAS|NOSCRIPT|OOM|READONLY|TRYAGAIN|WRONGPASS|WRONGTYPE)\b/;
+const GLIDE_WORDS = /signalled by the server|NoScript/;
+
+/** Whether an error is known to be an answer of the server. Any other error may still be one. */
+export function isServerError(error: unknown): boolean {
+  const text = describe(error);
+  return REDIS_CODES.test(text) || GLIDE_WORDS.test(text) || isReplica(error) || cannotStore(error);
+}
+
+/** Whether the driver has given up on a command without an answer, as after a timeout of its own. */
+export const isUnanswered = (error: unknown): boolean =>
+  errorFields(error).isUnanswered === true || /timed? ?out\b/i.test(describe(error));
 
 /** Whether the server has turned our connection away for a reason that need not apply to the user's own connection. */
 export function isDenial(cause: unknown, { hasCredentials }: Connector): boolean {

@@ -11,6 +11,8 @@ export interface ErrorFields {
   isConnectionLost?: boolean;
   /** The server has executed the command, but its reply does not count. */
   hasRun?: boolean;
+  /** The error is the driver's own, and the connection may be dead. It counts like a timeout. */
+  isUnanswered?: boolean;
   /** Set by ioredis: the refused command with its arguments. */
   command?: unknown;
   /** Set by an ioredis Cluster: the error of the last server that it has tried. */
@@ -27,6 +29,8 @@ export const markConnectionLost = (error: Error): Error => mark(error, { isConne
 
 /** Tells the core that there is nothing to undo. */
 export const markNotSent = (error: Error): Error => mark(error, { code: "NOT_SENT" });
+
+export const markUnanswered = (error: Error): Error => mark(error, { isUnanswered: true });
 
 export const isConnectionLost = (error: unknown): boolean =>
   Boolean(errorFields(error).isConnectionLost);

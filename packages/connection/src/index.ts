@@ -1,9 +1,11 @@
 export { isInDatabase, warnOfOtherDatabase } from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
+export { isServerError, isUnanswered } from "./error-kinds.ts";
 export {
   errorFields,
   hidePassword,
   markConnectionLost,
+  markUnanswered,
   notSent,
   STILL_CONNECTING,
 } from "./errors.ts";

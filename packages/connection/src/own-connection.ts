@@ -1,6 +1,6 @@
 import type { Command } from "@redlatch/core";
 import type { Connection, Connector } from "./driver.ts";
-import { isTimeout } from "./error-kinds.ts";
+import { isUnanswered } from "./error-kinds.ts";
 import { STILL_CONNECTING } from "./errors.ts";
 import { after } from "./runtime/timer.ts";
 import { OPEN_TIMEOUT_MS } from "./time-limits.ts";
@@ -82,7 +82,7 @@ export class OwnConnection {
         return reply;
       },
       (error) => {
-        this.#endCommand({ isWatched, isAnswered: !isTimeout(error) });
+        this.#endCommand({ isWatched, isAnswered: !isUnanswered(error) });
         return onError(error);
       },
     );

@@ -1,5 +1,5 @@
 import type { Connector } from "./driver.ts";
-import { isDenial } from "./error-kinds.ts";
+import { isDenial, isUnanswered } from "./error-kinds.ts";
 import { isConnectionLost, notSent } from "./errors.ts";
 import { OwnConnection } from "./own-connection.ts";
 import { isWorkerd } from "./runtime/per-request.ts";
@@ -204,7 +204,8 @@ function trySubscribe(
   return new Promise((resolve, reject) => {
     const cancelTimeout = after(SILENCE_MS, () => resolve("unanswered"));
     const onError = (error: unknown): void => {
-      if (!connection.isReady || isConnectionLost(error)) resolve("unanswered");
+      if (!connection.isReady || isConnectionLost(error) || isUnanswered(error))
+        resolve("unanswered");
       else reject(error);
     };
     connection.driver

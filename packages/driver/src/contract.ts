@@ -12,7 +12,10 @@ export type OpenConnection = (
 export interface ConnectContext {
   /** Aborts if Redlatch gives up on this attempt. It closes a connection that arrives after that. */
   readonly signal: AbortSignal;
-  /** Call it when the connection has ended, if possible with the error that ended it. */
+  /**
+   * Call it when the connection has ended, if possible with the error that ended it. If your client has no such event,
+   * Redlatch notices the loss when the next command fails.
+   */
   readonly onClose: (cause?: unknown) => void;
   /** Call it for each message on a channel to which this connection has subscribed. */
   readonly onMessage: (channel: string) => void;

@@ -1,6 +1,6 @@
 import { resolveReplication, Supervisor, type UserClient } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
-import { connect, findMistake } from "./connection.ts";
+import { findMistake, GuardedConnection } from "./connection.ts";
 import type { OpenConnection } from "./contract.ts";
 
 /** Options of {@link supervisedNode}. */
@@ -96,7 +96,7 @@ export function supervisedNode(
       get isOpen() {
         return isOpen;
       },
-      connect: (events) => connect(openAndInspect, events),
+      connect: (events) => new GuardedConnection(openAndInspect, events, { ordered }),
     },
     replication,
   );

@@ -160,9 +160,12 @@ it.each<[string, () => Promise<unknown>, string]>([
   ["rejects with a symbol", () => Promise.reject(Symbol("ERR no")), "ERR no"],
   ["rejects with a bare object", () => Promise.reject(Object.create(null)), "failed with an"],
 ])(
-  "a send that %s causes a failed vote that says so, and costs no connection",
+  "a send that %s causes a failed vote that says so, and costs no connection if PING works",
   async (_, fail, reason) => {
-    const { node, attempts } = createNode(({ connection }) => ({ ...connection, send: fail }));
+    const { node, attempts } = createNode(({ connection }) => ({
+      ...connection,
+      send: ([name]: Command) => (name === "PING" ? "PONG" : fail()),
+    }));
     expect(await readFailure(node)).toContain(reason);
     expect(attempts).toHaveLength(1);
   },
@@ -198,6 +201,108 @@ it.each([
     });
     expect(await send(node)).toBe(1);
     expect(connection.send).toHaveBeenCalledTimes(2);
+  },
+);
+
+/** Opens a node's first connection, on which every command then fails with `message`. It never calls onClose. */
+async function createFailingNode(message: string, options?: SupervisedNodeOptions) {
+  const { node, attempts } = createNode(undefined, options);
+  await send(node);
+  const { connection } = attempts[0] as Attempt;
+  connection.send.mockClear().mockImplementation(() => Promise.reject(new Error(message)));
+  const listSent = () => connection.send.mock.calls.map(([[name]]) => name);
+  return { node, attempts, connection, listSent };
+}
+
+it.each([
+  "Connection is closed.",
+  "Broken pipe (os error 32)",
+  "EPIPE broken pipe",
+  "TLS connection closed",
+  "ERR_STREAM_DESTROYED",
+])(
+  "without onClose, commands that fail with '%s' share one PING, and lose their connection",
+  async (message) => {
+    const { node, connection, listSent } = await createFailingNode(message);
+    const lost = { message: `not connected to cache: ${message}`, isConnectionLost: true };
+    expect(await Promise.all([send(node), send(node)])).toMatchObject([lost, lost]);
+    expect(await send(node)).toBe(1);
+    expect(listSent()).toEqual(["GET", "GET", "PING"]);
+    expect(connection.close).toHaveBeenCalledOnce();
+  },
+);
+
+it("without onClose, a script with minReplicas also reports its lost connection", async () => {
+  const { node } = await createFailingNode("Broken pipe", { minReplicas: 1 });
+  expect(await send(node, ["EVAL", "", "1", "a"])).toMatchObject({ isConnectionLost: true });
+  expect(await send(node, ["EVAL", "", "1", "a"])).toBe(1);
+});
+
+it("without onClose, a connection that was lost while idle fails no command", async () => {
+  const { node } = await createFailingNode("Broken pipe");
+  await pass(60_000);
+  expect(await send(node)).toBe(1);
+});
+
+it.each([
+  "NOPERM this user has no permissions",
+  "-ERR unknown command",
+  "Command failed: MISCONF Errors writing to the AOF file",
+  // These are the words of Valkey GLIDE.
+  "BUSY: Redis is busy running a script.",
+  "An error was signalled by the server: - PermissionDenied: this user has no permissions",
+])("the server's error '%s' costs neither a PING nor a connection", async (message) => {
+  const { node, attempts, listSent } = await createFailingNode(message);
+  await send(node);
+  await pass(3_000);
+  expect(await send(node)).toMatchObject({ message });
+  expect(listSent()).toEqual(["GET", "GET"]);
+  expect(attempts).toHaveLength(1);
+});
+
+it.each(["NOPERM no permissions to run 'ping'", "timed out"])(
+  "an unknown error does not end a connection whose PING fails with '%s'",
+  async (message) => {
+    const { node, connection } = await createFailingNode(message);
+    connection.send.mockRejectedValueOnce(new Error("unknown"));
+    expect(await send(node)).toMatchObject({ message: "unknown" });
+    expect(connection.close).not.toHaveBeenCalled();
+  },
+);
+
+it("a client that refuses commands because its queue is full keeps those in flight", async () => {
+  const { node, connection } = await createFailingNode("The queue is full");
+  connection.send.mockImplementationOnce(
+    () => new Promise((resolve) => setTimeout(resolve, 500, 2)),
+  );
+  const replies = Promise.all([send(node), send(node)]);
+  await pass(500);
+  expect(await replies).toMatchObject([2, { message: "The queue is full" }]);
+  expect(connection.close).not.toHaveBeenCalled();
+});
+
+it("with `ordered: false`, a failing connection stays for two seconds, and until a new one answers", async () => {
+  const { node, connection } = await createFailingNode("Broken pipe", { ordered: false });
+  await send(node);
+  await pass(2_001);
+  await send(node);
+  expect(connection.close).not.toHaveBeenCalled();
+  await pass(200);
+  expect(await send(node)).toBe(1);
+  expect(connection.close).toHaveBeenCalledOnce();
+});
+
+it.each(["Broken pipe", "read ETIMEDOUT"])(
+  "without onClose, all subscriptions move to a new connection if one fails with '%s'",
+  async (message) => {
+    const { node, attempts } = createNode();
+    await node.subscribe?.("a", () => {});
+    const { connection } = attempts[1] as Attempt;
+    connection.subscribe.mockRejectedValue(new Error(message));
+    await node.subscribe?.("b", () => {});
+    expect(attempts[2]?.connection.subscribe.mock.calls).toEqual([["a"], ["b"]]);
+    expect(connection.send).not.toHaveBeenCalled();
+    expect(connection.close).toHaveBeenCalledOnce();
   },
 );
 

@@ -28,7 +28,9 @@ function awaitReplicas(
     return lastUsed.send(script, key);
   };
   return {
-    ...connection,
+    subscribe: (channel) => connection.subscribe(channel),
+    unsubscribe: (channel) => connection.unsubscribe(channel),
+    close: () => connection.close(),
     get isReady() {
       return connection.isReady;
     },

@@ -72,6 +72,26 @@ it.concurrent("without unsubscribe, a subscription ends with its connection, and
   await channels().toEqual([]);
 });
 
+it.concurrent("a lost connection fails no call, although the driver never calls onClose", async (test) => {
+  await using pool = await startServers(1);
+  const server = pool.servers[0] as RealServer;
+  const node = supervisedNode("cache", async (context) => {
+    let onClose = () => {};
+    const closed = new Promise<void>((resolve) => {
+      onClose = resolve;
+    });
+    const { send, close } = await openSocket(server.url, { ...context, onClose });
+    const failure = () => closed.then(() => Promise.reject(new Error("Broken pipe (os error 32)")));
+    return { send: (...args) => Promise.race([send(...args), failure()]), close };
+  });
+  test.onTestFinished(() => node.close());
+  const lease = await new Redlock([node], PATIENT).acquire("a");
+  await server.command("CLIENT", "KILL", "ID", `${await send(node, ["CLIENT", "ID"])}`);
+  await lease.extend();
+  await lease.release();
+  test.expect(await server.command("EXISTS", "lock:a")).toBe(0);
+});
+
 it.concurrent("node.close() also ends a replaced connection that still waits for answers", async (test) => {
   const { node, forwarder } = await setUp(test, (connection) => connection);
   await node.subscribe?.("a", () => {});
