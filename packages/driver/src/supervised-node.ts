@@ -1,4 +1,4 @@
-import { resolveReplication, Supervisor, type UserClient } from "@redlatch/connection";
+import { resolveReplication, Supervisor, type UserClient, warnOnce } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { findMistake, GuardedConnection } from "./connection.ts";
 import type { OpenConnection } from "./contract.ts";
@@ -29,6 +29,16 @@ export interface SupervisedNodeOptions {
    * @defaultValue true
    */
   readonly ordered?: boolean | undefined;
+  /**
+   * What your client puts before the keys of every command. Redlatch does not add it, but needs it to find the line of
+   * waiters that other clients with this prefix use.
+   */
+  readonly keyPrefix?: string | undefined;
+  /**
+   * For Cluster clients: returns a name for `key` in the slot of `lockKey`. It has to be `key` itself if that is there,
+   * which it is unless the client adds a prefix or `lockKey` has stray braces.
+   */
+  readonly colocate?: ((key: string, lockKey: string) => string) | undefined;
 }
 
 /** A node that owns its connections. */
@@ -72,9 +82,10 @@ export function supervisedNode(
   open: OpenConnection,
   options: SupervisedNodeOptions = {},
 ): SupervisedNode {
-  const { timeoutMs, ordered = true } = options;
+  const { timeoutMs, keyPrefix, colocate, ordered = true } = options;
   const replication = resolveReplication(options);
   checkArguments(name, open, ordered);
+  warnOfIgnoredOptions(options);
   if (replication && !ordered)
     throw new TypeError(
       "minReplicas does not work with `ordered: false`, as a script and its WAIT could reach different servers: remove it, or use a client with a single connection",
@@ -92,6 +103,7 @@ export function supervisedNode(
     {
       ...NO_CLIENT,
       name,
+      keyPrefix,
       hasSeveralMasters: !ordered,
       get isOpen() {
         return isOpen;
@@ -118,6 +130,8 @@ export function supervisedNode(
     ...(replication && { minReplicas: replication.minReplicas }),
     name,
     timeoutMs,
+    keyPrefix,
+    ...(colocate && { colocate }),
     get ordered() {
       return supervisor.isOrdered;
     },
@@ -146,6 +160,20 @@ const NO_CLIENT = {
   checkDatabase() {},
   send: () => Promise.reject(new Error("there is no connection to fall back on")),
 } satisfies Partial<UserClient>;
+
+/** The options that only `defineNode` takes, each with the reason. */
+const IGNORED_OPTIONS = {
+  atMostOnce: "it follows from the option ordered",
+  client: "each connection has a client of its own",
+  subscribe: "make it a method of the connection",
+};
+
+function warnOfIgnoredOptions(options: SupervisedNodeOptions): void {
+  for (const [option, reason] of Object.entries(IGNORED_OPTIONS)) {
+    if (Reflect.get(options, option) !== undefined)
+      warnOnce(`supervisedNode ignores the option ${option}: ${reason}`);
+  }
+}
 
 function checkArguments(name: unknown, open: unknown, ordered: unknown): void {
   if (typeof name !== "string" || !name)

@@ -1,4 +1,4 @@
-import { type Command, type RedisNode, Redlock } from "@redlatch/core";
+import { type Command, defineNode, type RedisNode, Redlock } from "@redlatch/core";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import {
   type ConnectContext,
@@ -68,6 +68,31 @@ it("a node passes its name and options to the core, and is ordered by default", 
   expect(node).toMatchObject({ name: "cache", timeoutMs: 250, minReplicas: 2 });
   expect(node).toMatchObject({ ordered: true, atMostOnce: true });
 });
+
+it.each([
+  ["keyPrefix", { keyPrefix: "shop:" }, "lock:a:line{shop:lock:a}"],
+  ["colocate", { colocate: (key: string) => `${key}{7}` }, "lock:a:line{lock:a}{7}"],
+])(
+  "with %s, a node uses the same line of waiters as one of defineNode",
+  async (_, options, line) => {
+    const [supervised, defined] = [createConnection(), createConnection()];
+    const nodes = [
+      supervisedNode("one", () => supervised, options),
+      defineNode("two", defined.send, options),
+    ];
+    await new Redlock(nodes, { onNodeListMismatch: "ignore" }).using("a", () => {});
+    for (const { send } of [supervised, defined]) expect(send.mock.calls.flat(2)).toContain(line);
+  },
+);
+
+it.each(["atMostOnce", "client", "subscribe"])(
+  "a node warns that it ignores %s, an option of defineNode",
+  (option) => {
+    using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    createNode(undefined, { [option]: false });
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(`ignores the option ${option}`)]]);
+  },
+);
 
 it("a node with `ordered: false` is neither ordered nor atMostOnce, and refuses minReplicas", () => {
   const { node } = createNode(undefined, { ordered: false, minReplicas: 0 });
