@@ -23,6 +23,9 @@ const LAYERS = [
   "runtime",
 ];
 
+/** The one file that `connection` imports by its path from another package. */
+const CORE_CLOCK = join("../../core/src/runtime/clock.ts");
+
 /** For each file of a package, those of its files whose values or types it imports or exports. */
 function readImports(name: string) {
   const source = fileURLToPath(new URL(`../../../packages/${name}/src`, import.meta.url));
@@ -31,7 +34,8 @@ function readImports(name: string) {
     ts
       .preProcessFile(readFileSync(join(source, file), "utf8"))
       .importedFiles.filter(({ fileName }) => fileName.startsWith("."))
-      .map(({ fileName }) => join(dirname(file), fileName));
+      .map(({ fileName }) => join(dirname(file), fileName))
+      .filter((target) => name !== "connection" || target !== CORE_CLOCK);
   return new Map(
     files.filter((file) => file.endsWith(".ts")).map((file) => [file, importsOf(file)]),
   );
@@ -54,7 +58,7 @@ it("files of the core import values and types only from their own layer and from
   expect(upwards).toEqual([]);
 });
 
-it.each(["core", "drop-in", "redlock", "redlock-4", "redis-semaphore"])(
+it.each(["core", "connection", "drop-in", "redlock", "redlock-4", "redis-semaphore"])(
   "%s has no import cycle, not even of types, and no unused file",
   (name) => {
     const imports = readImports(name);
