@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { Redlock } from "@redlatch/core";
 import {
@@ -160,12 +161,18 @@ describe.each(drivers)("a lost connection of $driver", ({ Redis }) => {
 
 describe.each(drivers)("a connection of $driver for locks", ({ Redis }) => {
   it("the connection for locks leaves no timer behind once it is open", async () => {
-    const setTimer = vi.spyOn(globalThis, "setTimeout");
+    // The clients of earlier tests may still start timers while they disconnect.
+    const isOwn = new AsyncLocalStorage<boolean>();
+    const started: unknown[] = [];
+    const setTimer = setTimeout;
+    vi.spyOn(globalThis, "setTimeout").mockImplementation((...args) => {
+      const timer = setTimer(...args);
+      if (isOwn.getStore()) started.push(timer);
+      return timer;
+    });
     const clearTimer = vi.spyOn(globalThis, "clearTimeout");
     try {
-      const node = ioredisNode(closing(new Redis(server.port)));
-      await send(node, ["PING"]);
-      const started = setTimer.mock.results.map(({ value }) => value);
+      await isOwn.run(true, () => send(ioredisNode(closing(new Redis(server.port))), ["PING"]));
       expect(started.length).toBeGreaterThan(0);
       expect(clearTimer.mock.calls.map(([timer]) => timer)).toEqual(
         expect.arrayContaining(started),
