@@ -66,8 +66,10 @@ async function hearMessage(node: RedisNode, server: RealServer): Promise<() => P
   const channel = crypto.randomUUID();
   const listener = vi.fn();
   const end = await node.subscribe!(channel, listener);
+  // A channel that moves to a new connection calls its listeners without a message.
+  listener.mockClear();
   await server.command("PUBLISH", channel, "");
-  await vi.waitFor(() => expect(listener).toHaveBeenCalledOnce(), { ...QUICKLY, timeout: 30_000 });
+  await vi.waitFor(() => expect(listener).toHaveBeenCalled(), { ...QUICKLY, timeout: 30_000 });
   return end;
 }
 
