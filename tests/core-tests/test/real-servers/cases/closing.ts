@@ -41,6 +41,45 @@ export function closing(harness: Harness): void {
       await bed.expectNothingLeft();
     });
 
+    it("close rejects all waiting calls, and every later one", async () => {
+      const redlock = await bed.client();
+      await bed.occupy("b");
+      const lease = await redlock.acquire("a");
+      const waiting = [
+        redlock.acquire("a", { waitMs: Number.POSITIVE_INFINITY }),
+        redlock.acquire("b", { waitMs: Number.POSITIVE_INFINITY }),
+        redlock.using("a", () => "never"),
+      ];
+      const outcomes = Promise.allSettled(waiting);
+      await sleep(50);
+      await redlock.close();
+      for (const outcome of await outcomes) {
+        expect(outcome).toMatchObject({ reason: expect.any(RedlockClosedError) });
+      }
+      await expect(redlock.acquire("c")).rejects.toBeInstanceOf(RedlockClosedError);
+      await expect(redlock.tryAcquire("c")).rejects.toBeInstanceOf(RedlockClosedError);
+      await lease.release();
+      await bed.expectNothingLeft("b");
+    });
+
+    it("close ends within a bounded time while a majority hangs", async () => {
+      const redlock = await bed.client();
+      const lease = await redlock.acquire("a", { autoExtend: true });
+      await bed.hang(3);
+      const waiting = redlock.acquire("b").catch((reason) => reason);
+      const startedMs = performance.now();
+      await redlock.close({ graceMs: 100 });
+      // One timeout of a node, which is at most half of the TTL.
+      expect(performance.now() - startedMs).toBeLessThan(bed.ttlMs);
+      expect(await waiting).toBeInstanceOf(RedlockClosedError);
+      await bed.resume();
+      await lease.release();
+      await bed.expectNothingLeft();
+    });
+
+    // The driver plays no part in the remaining rows.
+    if (!harness.runsCoreRows) return;
+
     it("close never deletes the keys of work that goes on after graceMs, and no longer extends them", async () => {
       const ttlMs = 5_000;
       const redlock = await bed.client({ ttlMs });
@@ -97,42 +136,6 @@ export function closing(harness: Harness): void {
       expect(lease.signal.reason).toBeInstanceOf(RedlockClosedError);
       expect(await holders()).toBeGreaterThanOrEqual(3);
       expect(await lease.release()).toBe("released");
-      await bed.expectNothingLeft();
-    });
-
-    it("close rejects all waiting calls, and every later one", async () => {
-      const redlock = await bed.client();
-      await bed.occupy("b");
-      const lease = await redlock.acquire("a");
-      const waiting = [
-        redlock.acquire("a", { waitMs: Number.POSITIVE_INFINITY }),
-        redlock.acquire("b", { waitMs: Number.POSITIVE_INFINITY }),
-        redlock.using("a", () => "never"),
-      ];
-      const outcomes = Promise.allSettled(waiting);
-      await sleep(50);
-      await redlock.close();
-      for (const outcome of await outcomes) {
-        expect(outcome).toMatchObject({ reason: expect.any(RedlockClosedError) });
-      }
-      await expect(redlock.acquire("c")).rejects.toBeInstanceOf(RedlockClosedError);
-      await expect(redlock.tryAcquire("c")).rejects.toBeInstanceOf(RedlockClosedError);
-      await lease.release();
-      await bed.expectNothingLeft("b");
-    });
-
-    it("close ends within a bounded time while a majority hangs", async () => {
-      const redlock = await bed.client();
-      const lease = await redlock.acquire("a", { autoExtend: true });
-      await bed.hang(3);
-      const waiting = redlock.acquire("b").catch((reason) => reason);
-      const startedMs = performance.now();
-      await redlock.close({ graceMs: 100 });
-      // One timeout of a node, which is at most half of the TTL.
-      expect(performance.now() - startedMs).toBeLessThan(bed.ttlMs);
-      expect(await waiting).toBeInstanceOf(RedlockClosedError);
-      await bed.resume();
-      await lease.release();
       await bed.expectNothingLeft();
     });
   });

@@ -96,6 +96,9 @@ export function contention(harness: Harness): void {
       await bed.expectNothingLeft();
     });
 
+    // The driver plays no part in the remaining rows.
+    if (!harness.runsCoreRows) return;
+
     it("two tasks that share one Redlock exclude each other", async () => {
       const redlock = await bed.client();
       let inside = 0;

@@ -10,7 +10,8 @@ export function hungNodes(harness: Harness): void {
     const bed = new Testbed(harness);
     const nodeTimeoutMs = Math.min(2_000, bed.ttlMs / 3);
 
-    describe.each([1, 2])("with %i of 5 hung", (count) => {
+    // A driver sees only its own node, so the number matters only to the core.
+    describe.each(harness.runsCoreRows ? [1, 2] : [2])("with %i of 5 hung", (count) => {
       it("a client acquires and releases at the speed of the healthy nodes", async () => {
         const redlock = await bed.client({ nodeTimeoutMs });
         await bed.hang(count);
@@ -88,15 +89,6 @@ export function hungNodes(harness: Harness): void {
       },
     );
 
-    it("tryAcquire throws instead of returning null if 3 of 5 nodes hang", async () => {
-      const redlock = await bed.client({ nodeTimeoutMs });
-      await bed.hang(3);
-      const error = await redlock.tryAcquire("a").catch((reason) => reason);
-      expect(isRedlockError(error, "QUORUM_UNREACHABLE")).toBe(true);
-      await bed.resume();
-      await bed.expectNothingLeft();
-    });
-
     it("a client causes no warning while it goes on releasing on hung nodes that never connected", async () => {
       const warnings: Error[] = [];
       const collect = (warning: Error) => warnings.push(warning);
@@ -110,6 +102,18 @@ export function hungNodes(harness: Harness): void {
       // Releases again after 40, 80, 160, 320 and 640 ms.
       await sleep(1_400);
       expect(warnings).toEqual([]);
+      await bed.resume();
+      await bed.expectNothingLeft();
+    });
+
+    // The driver plays no part in the remaining rows.
+    if (!harness.runsCoreRows) return;
+
+    it("tryAcquire throws instead of returning null if 3 of 5 nodes hang", async () => {
+      const redlock = await bed.client({ nodeTimeoutMs });
+      await bed.hang(3);
+      const error = await redlock.tryAcquire("a").catch((reason) => reason);
+      expect(isRedlockError(error, "QUORUM_UNREACHABLE")).toBe(true);
       await bed.resume();
       await bed.expectNothingLeft();
     });

@@ -15,49 +15,6 @@ export function processes(harness: Harness, exitsWhileHung = true): void {
 
     const start = (fixture: string, more: Partial<Told>) => runFixture(harness, bed, fixture, more);
 
-    it("client processes that were suspended for longer than the TTL know at once that their leases are lost", async () => {
-      const ttlMs = 2_500;
-      const { child, said, heard: untilHeard, exited } = start("be-suspended", { ttlMs });
-      // Connected before, as the child's leases are short.
-      const other = await bed.client();
-      await untilHeard(1);
-      expect(await other.tryAcquire("asked")).toBeNull();
-      const stoppedMs = performance.now();
-      child.kill("SIGSTOP");
-      await pollUntil(
-        "the child is stopped",
-        () => processState(child.pid as number) === "stopped",
-      );
-      const [asked, heard] = await Promise.all([
-        other.acquire("asked", { ttlMs: 30_000 }),
-        other.acquire("heard", { ttlMs: 30_000 }),
-      ]);
-      await pollUntil("the third lock expired", async () =>
-        (await bed.keys()).every((keys) => !keys.includes("lock:extended")),
-      );
-      // Keys expire up to a ttl after the last extension, the child may have been stopped right before one.
-      await sleep(2 * ttlMs - (performance.now() - stoppedMs));
-      const holding = await bed.keys();
-      child.kill("SIGCONT");
-      const { code, complaints } = await exited;
-      expect(complaints).toBe("");
-      expect(said[1]).toEqual({
-        state: "resumed",
-        held: false,
-        abortedWhenAsked: true,
-        refused: "LEASE_LOST",
-        abortedByItself: true,
-        later: [false, false, false],
-      });
-      expect(code).toBe(0);
-      expect(await bed.keys()).toEqual(holding);
-      await Promise.all([asked.extend(), heard.extend()]);
-      expect(await Promise.all([asked.release(), heard.release()])).toEqual([
-        ...["released", "released"],
-      ]);
-      await bed.expectNothingLeft();
-    });
-
     it("end on SIGTERM as soon as they have released, and the next holder follows", async () => {
       const { child, heard, exited } = start("end-on-sigterm", { ttlMs: 30_000 });
       await heard(1);
@@ -111,5 +68,51 @@ export function processes(harness: Harness, exitsWhileHung = true): void {
         );
       },
     );
+
+    // The driver plays no part in the remaining rows.
+    if (!harness.runsCoreRows) return;
+
+    it("client processes that were suspended for longer than the TTL know at once that their leases are lost", async () => {
+      const ttlMs = 2_500;
+      const { child, said, heard: untilHeard, exited } = start("be-suspended", { ttlMs });
+      // Connected before, as the child's leases are short.
+      const other = await bed.client();
+      await untilHeard(1);
+      expect(await other.tryAcquire("asked")).toBeNull();
+      const stoppedMs = performance.now();
+      child.kill("SIGSTOP");
+      await pollUntil(
+        "the child is stopped",
+        () => processState(child.pid as number) === "stopped",
+      );
+      const [asked, heard] = await Promise.all([
+        other.acquire("asked", { ttlMs: 30_000 }),
+        other.acquire("heard", { ttlMs: 30_000 }),
+      ]);
+      await pollUntil("the third lock expired", async () =>
+        (await bed.keys()).every((keys) => !keys.includes("lock:extended")),
+      );
+      // Keys expire up to a ttl after the last extension, the child may have been stopped right before one.
+      await sleep(2 * ttlMs - (performance.now() - stoppedMs));
+      const holding = await bed.keys();
+      child.kill("SIGCONT");
+      const { code, complaints } = await exited;
+      expect(complaints).toBe("");
+      expect(said[1]).toEqual({
+        state: "resumed",
+        held: false,
+        abortedWhenAsked: true,
+        refused: "LEASE_LOST",
+        abortedByItself: true,
+        later: [false, false, false],
+      });
+      expect(code).toBe(0);
+      expect(await bed.keys()).toEqual(holding);
+      await Promise.all([asked.extend(), heard.extend()]);
+      expect(await Promise.all([asked.release(), heard.release()])).toEqual([
+        ...["released", "released"],
+      ]);
+      await bed.expectNothingLeft();
+    });
   });
 }

@@ -49,20 +49,6 @@ export function sharing(harness: Harness): void {
       await bed.expectNothingLeft();
     });
 
-    it("a semaphore never has more holders than permits although a server forgets them", async () => {
-      const restartGuard = { maxTtlMs: harness.ttlMs };
-      const redlocks = await Promise.all(
-        Array.from({ length: CLIENTS }, () => bed.client({ restartGuard })),
-      );
-      await redlocks[0]?.trustNodes();
-      const semaphores = redlocks.map((client) => new Semaphore(client, "api", PERMITS));
-      const competing = compete(semaphores);
-      await sleep(20);
-      await bed.kill(1);
-      await bed.servers[0]?.restart();
-      expect(await competing).toEqual({ runs: CLIENTS * RUNS });
-    });
-
     it("readers and writers never work at the same time, and leave nothing", async () => {
       const locks = (await clients()).map((client) => new ReadWriteLock(client, "doc"));
       const inside = { readers: 0, writers: 0 };
@@ -89,6 +75,23 @@ export function sharing(harness: Harness): void {
       expect(readers.every((reader) => reader.isHeld())).toBe(true);
       await Promise.all(readers.map((reader) => reader.release()));
       await bed.expectNothingLeft();
+    });
+
+    // The driver plays no part in the remaining rows.
+    if (!harness.runsCoreRows) return;
+
+    it("a semaphore never has more holders than permits although a server forgets them", async () => {
+      const restartGuard = { maxTtlMs: harness.ttlMs };
+      const redlocks = await Promise.all(
+        Array.from({ length: CLIENTS }, () => bed.client({ restartGuard })),
+      );
+      await redlocks[0]?.trustNodes();
+      const semaphores = redlocks.map((client) => new Semaphore(client, "api", PERMITS));
+      const competing = compete(semaphores);
+      await sleep(20);
+      await bed.kill(1);
+      await bed.servers[0]?.restart();
+      expect(await competing).toEqual({ runs: CLIENTS * RUNS });
     });
 
     it("each reader keeps the lock for its own ttl, however short those of others are", async () => {

@@ -18,6 +18,8 @@ export interface Harness {
   readonly title: string;
   /** The TTL in milliseconds of every row that does not need one of its own. */
   readonly ttlMs: number;
+  /** Whether it also runs the rows in which the driver plays no part. One harness is enough for those. */
+  readonly runsCoreRows?: boolean;
   /** The module that exports `connect`: tests that need a process of their own import it there. */
   readonly module: URL;
   startNodes(count: number, options?: ServerOptions): Promise<ServerPool>;
