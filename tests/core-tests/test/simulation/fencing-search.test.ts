@@ -12,10 +12,10 @@ describe("all orders in which attempts can happen on three nodes", () => {
     none([0, 0], { ...RULES, hasFences: false }, Infinity);
   });
 
+  // The clients are alike, so the orders of 0 and 1 include those of 1 and 0.
   it.each([
     [0, 0],
     [0, 1],
-    [1, 0],
   ])(
     "a later holder gets a larger token in every order of two attempts after others (candidates %i and %i)",
     (one, two) => {

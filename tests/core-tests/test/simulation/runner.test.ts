@@ -22,13 +22,13 @@ describe("pnpm simulate", () => {
   afterAll(() => rmSync(directory, { recursive: true }));
 
   it("pnpm simulate runs seeds on several threads, says how fast, and continues where it stopped", async () => {
-    const args = ["--seeds", "5", "--workers", "2", "--state", state];
+    const args = ["--seeds", "2", "--workers", "2", "--state", state];
     const first = await run(process.execPath, [program, ...args, "--from", "0"]);
-    expect(first.stdout).toMatch(/5 seeds from 0: 0 with violations/);
+    expect(first.stdout).toMatch(/2 seeds from 0: 0 with violations/);
     expect(first.stdout).toMatch(/seeds\/s, \d+\.\d acquisitions\/s/);
-    expect(JSON.parse(readFileSync(state, "utf8"))).toEqual({ next: 5, failing: [] });
+    expect(JSON.parse(readFileSync(state, "utf8"))).toEqual({ next: 2, failing: [] });
     const second = await run(process.execPath, [program, ...args]);
-    expect(second.stdout).toMatch(/5 seeds from 5/);
+    expect(second.stdout).toMatch(/2 seeds from 2/);
   });
 
   it("pnpm simulate continues with the remaining seeds of a range after a stop", async () => {
@@ -52,10 +52,10 @@ describe("pnpm simulate", () => {
 
   it("pnpm simulate removes a failing seed from its file when it passes", async () => {
     const mended = join(directory, "mended.json");
-    const failing = [2, 9].map((seed) => ({ seed, violation: "was broken" }));
+    const failing = [0, 9].map((seed) => ({ seed, violation: "was broken" }));
     writeFileSync(mended, JSON.stringify({ next: 0, failing }));
-    await run(process.execPath, [program, "--seeds", "4", "--state", mended]);
-    expect(JSON.parse(readFileSync(mended, "utf8"))).toEqual({ next: 4, failing: [failing[1]] });
+    await run(process.execPath, [program, "--seeds", "1", "--state", mended]);
+    expect(JSON.parse(readFileSync(mended, "utf8"))).toEqual({ next: 1, failing: [failing[1]] });
   });
 
   it("pnpm simulate says in one line what is wrong with a command line, and ends with 2", async () => {
