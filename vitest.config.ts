@@ -5,12 +5,17 @@ import { fileURLToPath } from "node:url";
 import { defaultExclude, defineConfig } from "vitest/config";
 import { listModules, listRedlatchModules, toAliases } from "./scripts/workspace.mjs";
 import { bundleOf, bundlePackages } from "./tests/bundle-packages.ts";
+import { SpreadingSequencer } from "./tests/sequencer.ts";
 
 const fromRoot = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 
 // Tests run against the sources, so that a change needs no build first. The built packages are
 // checked by the packaging tasks and, in every runtime, by tests/runtimes.
-const MODULES = [...listModules(), ...listRedlatchModules()];
+const MODULES = [
+  ...listModules(),
+  ...listRedlatchModules(),
+  { name: "@redlatch/test-servers", source: fromRoot("tests/test-servers/src/index.ts") },
+];
 
 /**
  * The large packages, which are imported as bundles, except in the projects listed here. Those also import single files
@@ -19,6 +24,8 @@ const MODULES = [...listModules(), ...listRedlatchModules()];
 const BUNDLED_EXCEPT_IN = {
   "packages/core/": ["core"],
   "packages/testing/": ["testing"],
+  "packages/connection/": ["connection"],
+  "tests/test-servers/": ["test-servers"],
 };
 
 function listAliases(project: string) {
@@ -88,7 +95,7 @@ const project = (
   { name = basename(folder), files = "**/*", except = [], ...options }: ProjectOptions = {},
 ) => ({
   plugins: [bundlePackages],
-  resolve: { alias: listAliases(name) },
+  resolve: { alias: { ...listAliases(name), typescript: fromRoot("tests/require-typescript.ts") } },
   test: {
     name,
     root: fromRoot(folder),
@@ -117,6 +124,7 @@ export default defineConfig({
   test: {
     // Most tests wait for servers, so more files than cores can run at once.
     maxWorkers: availableParallelism() + 2,
+    sequence: { sequencer: SpreadingSequencer },
     // Tests end servers on purpose.
     onConsoleLog: (log) => !log.startsWith("[redlatch]"),
     projects: [

@@ -1,11 +1,25 @@
+import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { build } from "esbuild";
+import { pathToFileURL } from "node:url";
+import { build, type Plugin as EsbuildPlugin } from "esbuild";
 import type { Plugin } from "vitest/config";
 
 const SUFFIX = ".bundle.js";
 
 /** Returns the name under which `bundlePackages` serves a module together with the files that it imports. */
 export const bundleOf = (source: string): string => source + SUFFIX;
+
+/** The test servers find their programs from the place of each file, which a bundle would change. */
+const keepUrls: EsbuildPlugin = {
+  name: "keep URLs",
+  setup({ onLoad }) {
+    onLoad({ filter: /test-servers/ }, async ({ path }) => {
+      const source = await readFile(path, "utf8");
+      const url = JSON.stringify(pathToFileURL(path));
+      return { contents: source.replaceAll("import.meta.url", url), loader: "default" };
+    });
+  },
+};
 
 /**
  * A Vite plugin that bundles a module from its sources when a test imports it. Other packages stay imports.
@@ -31,6 +45,7 @@ export const bundlePackages: Plugin = {
       sourcemap: "external",
       sourcesContent: false,
       metafile: true,
+      plugins: [keepUrls],
     });
     for (const file of Object.keys(metafile.inputs)) this.addWatchFile(resolve(dirname(id), file));
     const read = (path: string) => outputFiles.find((file) => file.path === path)!.text;
