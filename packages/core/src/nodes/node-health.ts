@@ -3,6 +3,7 @@ import type { FailedVote, Vote } from "../base/vote.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { Platform } from "../runtime/platform.ts";
 import type { Background } from "./background.ts";
+import { PendingRepairs } from "./pending-repairs.ts";
 import { isCrossSlot, isRefusal, type OnVote } from "./run-script.ts";
 import type { Warnings } from "./warnings.ts";
 
@@ -41,6 +42,7 @@ export class NodeHealth {
   #warning: { vote: FailedVote; readonly dueMs: number; readonly cancel: () => void } | undefined;
   /** In Workers: the round whose command is not cancelled, and its timeout. */
   #straggler: { readonly round: object; readonly untilMs: number } | undefined;
+  #pendingRepairs: PendingRepairs | undefined;
 
   constructor(surroundings: Surroundings) {
     this.#surroundings = surroundings;
@@ -49,6 +51,12 @@ export class NodeHealth {
   /** Whether rounds leave the node out unless they need it. */
   get isSuspected(): boolean {
     return this.#timeouts >= SUSPICIOUS_TIMEOUTS;
+  }
+
+  /** The leases that have skipped the node. Its next answer starts their repairs. */
+  get pendingRepairs(): PendingRepairs {
+    this.#pendingRepairs ??= new PendingRepairs(this, this.#surroundings.background);
+    return this.#pendingRepairs;
   }
 
   recordTimeout(): void {
@@ -77,6 +85,7 @@ export class NodeHealth {
     this.#timeouts = 0;
     this.#warning?.cancel();
     this.#warning = undefined;
+    this.#pendingRepairs?.sendIfBack();
   }
 
   /**

@@ -18,6 +18,7 @@ import { type PreviousAttempt, sendAfter } from "./previous-attempt.ts";
 import type { Contents, Primitive, WrapCall } from "./primitive.ts";
 import { explainRefusal, withRestartGuard } from "./restart-guard.ts";
 import { broadcastToSeparateServers } from "./same-server.ts";
+import { SuspectedNode } from "./suspected-node.ts";
 import { broadcastWithoutSuspects } from "./suspects.ts";
 
 /**
@@ -41,6 +42,8 @@ export class Claim implements Contents, ReleasedKeys {
   #hasWon = false;
   #isHeld = false;
   #release: KeyRelease | undefined;
+  /** By index: the nodes that were suspected in any round. Usually there are none. */
+  #suspects: Map<number, SuspectedNode> | undefined;
 
   constructor(
     nodeGroup: NodeGroup,
@@ -60,6 +63,10 @@ export class Claim implements Contents, ReleasedKeys {
 
   get primitive(): Primitive {
     return this.#primitive;
+  }
+
+  get isHeld(): boolean {
+    return this.#isHeld;
   }
 
   /** With fencing: first the proposed token, and then the one that a majority has stored. */
@@ -157,11 +164,13 @@ export class Claim implements Contents, ReleasedKeys {
     // From now on these options serve repairs.
     this.writeOptions.acquisition = undefined;
     this.#votesByNode.forEach((vote, index) => void this.#align(index, vote));
+    this.#suspects?.forEach((suspect) => void suspect.repairWhenBack());
   }
 
   /** Sets no more keys, because another process may have the lease now. */
   letGo(): void {
     this.#isHeld = false;
+    this.#suspects?.forEach((suspect) => void suspect.cancelRepair());
   }
 
   /** Raises the TTL of the keys and of their fences within `leftMs`. */
@@ -282,8 +291,15 @@ export class Claim implements Contents, ReleasedKeys {
       nodeGroup,
       keyStates,
       shortLived({ key: this.writeOptions.key, settings, ...request }),
-      (node) => this.#primitive.read(node, { value: "", fence: undefined }, 0),
+      (index) => this.#getSuspect(index),
     );
+  }
+
+  #getSuspect(index: number): SuspectedNode {
+    this.#suspects ??= new Map();
+    const suspect = this.#suspects.get(index) ?? new SuspectedNode(this, index);
+    this.#suspects.set(index, suspect);
+    return suspect;
   }
 
   /** A node has set or extended the keys, at some time between `sentMs` and now. */

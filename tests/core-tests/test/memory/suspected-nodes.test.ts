@@ -1,5 +1,6 @@
 import type { Redlock } from "@redlatch/core";
-import { expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { first, lost, slowReply } from "./recording-node.ts";
 import { createSetup, heard, type TestSetup } from "./test-setup.ts";
 
 const LIMIT_MS = 50;
@@ -158,4 +159,106 @@ it("suspected nodes get every extension if the others are too few", async () => 
   await setup.clock.advance(20_000);
   expect(lease.isHeld()).toBe(true);
   await setup.release(lease);
+});
+
+describe("a suspected node that has recovered", () => {
+  async function recover() {
+    const setup = createSetup(3);
+    const redlock = await suspecting(setup, [0]);
+    await setup.clock.advance(60_000);
+    const node = setup.node(0);
+    node.sent.length = 0;
+    node.fault = slowReply(setup.clock, 10);
+    return { setup, redlock, node };
+  }
+
+  it("gets all locks of a burst after one probe", async () => {
+    const { setup, redlock, node } = await recover();
+    const leases = await setup.run(
+      Promise.all(["a", "b", "c"].map((name) => redlock.acquire(name))),
+    );
+    await setup.clock.advance(20);
+    expect(setup.keys()).toHaveLength(9);
+    expect(node.sent).toHaveLength(4);
+    for (const lease of leases) await setup.release(lease);
+  });
+
+  it("gets each lock from its own request in a Worker", async () => {
+    vi.stubGlobal("WebSocketPair", class {});
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const setup = createSetup(3);
+    const redlock = await suspecting(setup, [0]);
+    await setup.run(redlock.using("warm-up", () => {}));
+    await setup.clock.advance(60_000);
+    setup.node(0).fault = slowReply(setup.clock, 10);
+    const leases = await setup.run(Promise.all(["a", "b"].map((name) => redlock.acquire(name))));
+    await setup.clock.advance(20);
+    expect(setup.keys()).toHaveLength(5);
+    await setup.clock.advance(1_000);
+    expect(setup.keys()).toHaveLength(6);
+    for (const lease of leases) await setup.release(lease);
+  });
+
+  it("gets the lock even if the first probe is lost", async () => {
+    const { setup, redlock, node } = await recover();
+    node.fault = first(1, lost);
+    const lease = await setup.run(redlock.acquire("a"));
+    await setup.clock.advance(1_000);
+    expect(setup.keys()).toHaveLength(3);
+    await setup.release(lease);
+  });
+
+  it("gets no lock that has ended before its answer", async () => {
+    const { setup, redlock, node } = await recover();
+    node.fault = slowReply(setup.clock, 500);
+    redlock.on("lost", () => {});
+    await setup.release(await setup.run(redlock.acquire("released")));
+    await setup.run(redlock.acquire("expired", { ttlMs: 200, autoExtend: false }));
+    await setup.clock.advance(2_000);
+    expect(node.sent.map(({ kind }) => kind)).toEqual(["look"]);
+  });
+
+  it("gets the extension that has skipped it", async () => {
+    const setup = createSetup(3);
+    const redlock = setup.redlock({ nodeTimeoutMs: LIMIT_MS });
+    const lease = await setup.run(redlock.acquire("a", { autoExtend: false }));
+    setup.node(0).fault = first(3, lost);
+    for (let timeouts = 0; timeouts < 3; timeouts++) await setup.run(lease.extend());
+    await setup.clock.advance(2 * LIMIT_MS);
+    await setup.run(lease.extend(60_000));
+    await setup.clock.advance(55_000);
+    expect(setup.keys()).toHaveLength(3);
+    await setup.release(lease);
+  });
+});
+
+describe("a suspected node that still hangs", () => {
+  it("delays no invocation that comes a minute after the last one", async () => {
+    const setup = createSetup(3);
+    const redlock = await suspecting(setup, [0]);
+    for (let invocation = 0; invocation < 3; invocation++) {
+      await setup.clock.advance(60_000);
+      setup.node(0).sent.length = 0;
+      const startMs = setup.clock.monotonicMs();
+      const pending: Promise<unknown>[] = [];
+      await setup.run(redlock.using("a", { waitUntil: (work) => pending.push(work) }, () => {}));
+      await setup.run(Promise.all(pending));
+      expect(setup.clock.monotonicMs()).toBe(startMs);
+      expect(setup.node(0).sent).toHaveLength(1);
+    }
+  });
+
+  it("gets ten probes while twenty locks are held for ten minutes", async () => {
+    const setup = createSetup(3);
+    const redlock = await suspecting(setup, [0]);
+    await setup.clock.advance(60_000);
+    setup.node(0).sent.length = 0;
+    const names = Array.from({ length: 20 }, (_, index) => `${index}`);
+    const leases = await setup.run(
+      Promise.all(names.map((name) => redlock.acquire(name, { ttlMs: 3_600_000 }))),
+    );
+    await setup.clock.advance(600_000);
+    expect(setup.node(0).sent).toHaveLength(10);
+    for (const lease of leases) await setup.release(lease);
+  });
 });
