@@ -16,4 +16,4 @@ export { type RetrySettings, retry } from "./retry.ts";
 export { ServerList } from "./server-list.ts";
 export { resolveCallSettings, resolveSettings } from "./settings.ts";
 export { isTie, repeatWhileTied } from "./tie.ts";
-export { LONGEST_DELAY_MS, sleep, startTimer, subdivide } from "./timing.ts";
+export { BACKGROUND_MS, LONGEST_DELAY_MS, sleep, startTimer, subdivide } from "./timing.ts";

@@ -26,15 +26,18 @@ import {
   untilVerdict,
   type WaitForVotes,
 } from "@redlatch/drop-in";
-import type { Settings } from "./options.ts";
+import { createIdentifier, type Settings } from "./options.ts";
 import { OrderedNode } from "./ordered-node.ts";
 import type { HolderPrimitive } from "./primitives/primitive.ts";
 import { settleSplitVote } from "./split-vote.ts";
 
 /** Holds a lock under one identifier, with a lease of the core. Rejects with a server's error if too few answer. */
 export class Holder {
+  readonly #nodes: readonly OrderedNode[];
   readonly #nodeGroup: NodeGroup;
-  readonly #primitive: HolderPrimitive;
+  readonly #createPrimitive: (identifier: string) => HolderPrimitive;
+  #identifier: string;
+  #primitive: HolderPrimitive;
   readonly #settings: Settings;
   readonly #coreSettings: CoreSettings;
   readonly #onLost: (cause: unknown) => void;
@@ -49,17 +52,25 @@ export class Holder {
 
   constructor(
     nodes: readonly RedisNode[],
-    primitive: HolderPrimitive,
+    identifier: string,
+    createPrimitive: (identifier: string) => HolderPrimitive,
     settings: Settings,
     onLost: (cause: unknown) => void,
   ) {
     const { lockTimeout, refreshInterval } = settings;
     const autoExtend = refreshInterval > 0 && refreshInterval <= lockTimeout;
-    this.#nodeGroup = groupNodes(nodes.map((node) => new OrderedNode(node)));
-    this.#primitive = primitive;
+    this.#nodes = nodes.map((node) => new OrderedNode(node, lockTimeout));
+    this.#nodeGroup = groupNodes(this.#nodes);
+    this.#createPrimitive = createPrimitive;
+    this.#identifier = identifier;
+    this.#primitive = createPrimitive(identifier);
     this.#settings = settings;
     this.#coreSettings = toCoreSettings(lockTimeout, CORE_SETTINGS.driftFactor, autoExtend);
     this.#onLost = onLost;
+  }
+
+  get identifier(): string {
+    return this.#identifier;
   }
 
   /** Whether it neither has the lock nor tries to get it. */
@@ -74,6 +85,8 @@ export class Holder {
    */
   acquire(isSecret: boolean): Promise<boolean> {
     const { nodes } = this.#nodeGroup;
+    const isUnfinished = this.#isUnreleased || this.#nodes.some((node) => node.isRemoving);
+    if (isSecret && this.isIdle && isUnfinished) this.#rename();
     const isAlone = isSecret && this.#attempts === 0 && !this.#isUnreleased;
     let withoutToken = isAlone ? this.#primitive.withoutToken?.() : undefined;
     const attemptOnce = (waitForVotes: WaitForVotes): Promise<Lease | Failure> => {
@@ -111,7 +124,9 @@ export class Holder {
     this.#lease = undefined;
     // A server that asks for the text of an earlier script would run it after the removal.
     lease?.lock.claim.writeOptions.abort(RELEASED);
-    const round = this.#run(this.#primitive.remove, lease);
+    // A release that is tried again may be for an earlier identifier.
+    const { remove } = (lease?.lock.claim.primitive ?? this.#primitive) as HolderPrimitive;
+    const round = this.#run(remove, lease);
     const vote = (await round.until(lossReason)) === "unreachable" && findFailure(round.votes);
     // After a timeout, the lock ends when the servers answer, or when it expires.
     if (vote && vote.reason !== "timeout") {
@@ -121,6 +136,14 @@ export class Holder {
     }
     // Another task may have acquired it meanwhile.
     this.#isUnreleased = this.#lease !== undefined;
+  }
+
+  /** Takes a new identifier, so that an earlier removal cannot delete the next lock, however late it arrives. */
+  #rename(): void {
+    this.#identifier = createIdentifier(this.#settings.identifierSuffix);
+    this.#primitive = this.#createPrimitive(this.#identifier);
+    this.#isUnreleased = false;
+    for (const node of this.#nodes) node.noteNewIdentifier();
   }
 
   /** Requests a lease until the servers have decided, for at most `lockTimeout`. */
@@ -147,7 +170,7 @@ export class Holder {
   }
 
   #attemptAtOnce(primitive: HolderPrimitive, waitForVotes: WaitForVotes): Promise<Lease | Failure> {
-    const claim = this.#createClaim(this.#settings.identifier, primitive);
+    const claim = this.#createClaim(this.#identifier, primitive);
     const result = attempt(claim, waitForVotes);
     this.#attemptWithoutToken = result;
     return result;

@@ -57,7 +57,7 @@ export class Locker {
   /** Returns the identifier for the program, which may pass it to other lock objects. */
   readIdentifier(): string {
     this.#isIdentifierSecret = false;
-    return this.settings.identifier;
+    return this.#holders[0]?.identifier ?? this.settings.identifier;
   }
 
   async tryAcquire(signal?: AbortSignal): Promise<boolean> {
@@ -151,9 +151,12 @@ export class Locker {
     if (known) return known;
     const number = this.#holders.length + 1;
     const name = number === 1 ? identifier : `${identifier}:${number}`;
-    const primitive = createPrimitive(key, name, this.settings);
-    const holder = new Holder(this.#nodes, primitive, this.settings, (cause) =>
-      this.#lose(holder, cause),
+    const holder = new Holder(
+      this.#nodes,
+      name,
+      (current) => createPrimitive(key, current, this.settings),
+      this.settings,
+      (cause) => this.#lose(holder, cause),
     );
     this.#holders.push(holder);
     return holder;

@@ -56,7 +56,8 @@ const DEFAULT_REFRESH_AT = 0.8;
 /** All options, with defaults filled in. */
 export interface Settings extends Required<TimeoutOptions> {
   readonly identifier: string;
-  /** Whether the program has chosen it, so that other objects and processes may have it, too. */
+  readonly identifierSuffix: string | undefined;
+  /** Whether the program has chosen the identifier, so that other objects and processes may have it, too. */
   readonly isIdentifierChosen: boolean;
   readonly acquiredExternally: boolean;
 }
@@ -86,6 +87,7 @@ export function resolveOptions(options: TimeoutOptions & IdentifierOptions): Set
     retryInterval: Math.max(0, Number(retryInterval) || 0),
     refreshInterval: toRefreshInterval(Number(refreshInterval), Number(lockTimeout)),
     identifier: identifier || externallyAcquiredIdentifier || createIdentifier(identifierSuffix),
+    identifierSuffix,
     isIdentifierChosen: Boolean(identifier || externallyAcquiredIdentifier),
     acquiredExternally: Boolean(acquiredExternally || externallyAcquiredIdentifier),
   };
@@ -102,5 +104,5 @@ function toRefreshInterval(givenMs: number, lockTimeout: number): number {
   return givenMs > 0 && givenMs <= lockTimeout ? subdivide(givenMs, longestMs) : givenMs;
 }
 
-const createIdentifier = (suffix: string | undefined): string =>
+export const createIdentifier = (suffix: string | undefined): string =>
   suffix ? `${randomUUID()}-${suffix}` : randomUUID();

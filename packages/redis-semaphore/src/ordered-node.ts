@@ -1,4 +1,10 @@
-import type { Command, RedisNode, SendOptions } from "@redlatch/core/internal";
+import {
+  type Command,
+  type RedisNode,
+  type SendOptions,
+  systemClock,
+} from "@redlatch/core/internal";
+import { BACKGROUND_MS } from "@redlatch/drop-in";
 import {
   MUTEX_ACQUIRE,
   MUTEX_REMOVE,
@@ -12,54 +18,126 @@ const isRemoval = ([, script]: Command): boolean =>
 const isAttempt = ([, script]: Command): boolean =>
   script === MUTEX_ACQUIRE.lua || script === SEMAPHORE_ADD.sha;
 
+/** Passes a command to the client. */
+type Write = () => Promise<unknown>;
+
+/** The short wait takes at most this part of `lockTimeout`, because it shortens the next lock. */
+const SHORT_WAIT_SHARE = 0.1;
+
 /**
  * Keeps a holder's removals in order with its other commands, even if the client is a pool of connections. Later commands
- * wait for a removal, which would otherwise delete the next lock. The removal itself is written at once, because the
+ * wait for a removal, which could otherwise delete the next lock. The removal itself is written at once, because the
  * program may quit its client next. If it overtakes a command, it runs again.
+ *
+ * Each wait has a limit, because a client may never settle the commands of a connection that it has lost.
  */
 export class OrderedNode implements RedisNode {
   readonly name: string;
   readonly ordered = true;
   readonly atMostOnce = false;
   readonly #node: RedisNode;
-  /** The commands since the last removal. */
-  #unanswered: Promise<unknown>[] = [];
-  /** Resolves when all removals have ended. Undefined if they have. */
+  readonly #lockTimeout: number;
+  /** How long to wait for a command that cannot delete the next lock, but only delay it. */
+  readonly #shortWaitMs: number;
+  /** The commands since the last removal that have no answer. */
+  #unanswered = new Set<Promise<unknown>>();
+  #unansweredRemovals = 0;
+  /** Whether the holder has sent nothing since its last removal, so that another one cannot delete a lock. */
+  #endsWithRemoval = false;
+  /** Resolves when later commands may be written. Undefined if they may. */
   #removals: Promise<unknown> | undefined;
 
-  constructor(node: RedisNode) {
+  constructor(node: RedisNode, lockTimeout: number) {
     this.name = node.name;
     this.#node = node;
+    this.#lockTimeout = lockTimeout;
+    this.#shortWaitMs = Math.min(lockTimeout * SHORT_WAIT_SHARE, BACKGROUND_MS);
+  }
+
+  /** Whether a removal may still reach the server. */
+  get isRemoving(): boolean {
+    return this.#unansweredRemovals > 0 || this.#removals !== undefined;
+  }
+
+  /** Notes that the holder has a new identifier, whose locks the removals so far cannot delete. */
+  noteNewIdentifier(): void {
+    if (this.#removals) this.#holdBackUntil(settlesWithin(this.#shortWaitMs, this.#removals));
   }
 
   send(command: Command, options: SendOptions): Promise<unknown> {
-    const write = (): Promise<unknown> => this.#node.send(command, options);
-    if (isRemoval(command)) return this.#remove(write);
-    // Tasks that begin together prepare their attempts first, and then write them back to back. A write costs more CPU
-    // time if the server has gone to sleep since the last one.
-    const turn = this.#removals ?? (isAttempt(command) ? Promise.resolve() : undefined);
+    const write: Write = () => this.#node.send(command, options);
+    this.#endsWithRemoval = isRemoval(command);
+    if (this.#endsWithRemoval) return this.#remove(write);
+    const turn = isAttempt(command) ? this.#waitToAttempt(options) : this.#removals;
     const answer = turn?.then(write) ?? write();
-    const commands = this.#unanswered;
-    commands.push(answer);
-    const forget = (): unknown => commands.splice(commands.indexOf(answer), 1);
+    const commands = this.#unanswered.add(answer);
+    const forget = (): unknown => commands.delete(answer);
     answer.then(forget, forget);
     return answer;
   }
 
-  #remove(write: () => Promise<unknown>): Promise<unknown> {
+  /**
+   * Always takes a microtask, so that tasks that begin together prepare their attempts first, and then write them back to
+   * back. A write costs more CPU time if the server has gone to sleep since the last one.
+   */
+  async #waitToAttempt(options: SendOptions): Promise<void> {
+    if (!this.#removals) return;
+    await this.#removals;
+    // Its own removal has overtaken it meanwhile.
+    if (options.signal.aborted) throw options.signal.reason;
+  }
+
+  #remove(write: Write): Promise<unknown> {
     const earlier = this.#unanswered;
-    const answer = write();
-    let ended = answer;
-    if (earlier.length > 0 || this.#removals) {
-      this.#unanswered = [];
-      const repeat = (): unknown => earlier.length > 0 && Promise.allSettled(earlier).then(write);
-      ended = Promise.allSettled([this.#removals, answer.then(repeat, repeat)]);
-    }
-    const forget = (): void => {
-      if (this.#removals === removals) this.#removals = undefined;
-    };
-    const removals = ended.then(forget, forget);
-    this.#removals = removals;
+    this.#unanswered = new Set();
+    const answer = this.#writeRemoval(write);
+    const ended = this.#completeRemoval(answer, earlier, write);
+    this.#holdBackUntil(Promise.all([this.#removals, ended]));
     return answer;
   }
+
+  #holdBackUntil(ended: Promise<unknown>): void {
+    const removals = ended.then(() => {
+      if (this.#removals === removals) this.#removals = undefined;
+    });
+    this.#removals = removals;
+  }
+
+  #writeRemoval(write: Write): Promise<unknown> {
+    const answer = write();
+    const noteAnswer = (): unknown => this.#unansweredRemovals--;
+    this.#unansweredRemovals++;
+    answer.then(noteAnswer, noteAnswer);
+    return answer;
+  }
+
+  /** Waits for the answer to a removal, and repeats the removal after the commands that it has overtaken. */
+  async #completeRemoval(
+    answer: Promise<unknown>,
+    earlier: ReadonlySet<Promise<unknown>>,
+    write: Write,
+  ): Promise<void> {
+    const isAnswered = await settlesWithin(this.#lockTimeout, answer);
+    if (!isAnswered || earlier.size === 0) return;
+    const overtaken = Promise.allSettled(earlier);
+    const haveEnded = await settlesWithin(this.#shortWaitMs, overtaken);
+    if (haveEnded) await settlesWithin(this.#lockTimeout, this.#writeRemoval(write));
+    else overtaken.then(() => this.#removeAgainIfIdle(write));
+  }
+
+  #removeAgainIfIdle(write: Write): void {
+    if (this.#endsWithRemoval) this.#remove(write);
+  }
+}
+
+/** Resolves with whether `promise` settles in time. Does not keep the process alive. */
+function settlesWithin(limitMs: number, promise: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve) => {
+    const cancel = systemClock.after(limitMs, () => resolve(false), true);
+    const onSettled = (): void => {
+      cancel();
+      resolve(true);
+    };
+    promise.then(onSettled, onSettled);
+  });
 }
