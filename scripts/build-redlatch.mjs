@@ -89,8 +89,9 @@ async function buildTypes() {
     plugins: [
       dts({
         tsconfig: inRepository("packages/core/tsconfig.json"),
-        // Each declaration can be written from its own file, and `pnpm check` checks the types. This halves the time.
-        compilerOptions: { noCheck: true, lib: ["lib.es5.d.ts"] },
+        // Each declaration can be written from its own file, and `pnpm check` checks the types. So the compiler reads
+        // no libraries and no imports, which it would parse again for each module.
+        compilerOptions: { noCheck: true, noResolve: true, noLib: true, lib: undefined },
       }),
     ],
   });
