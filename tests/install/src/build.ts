@@ -1,19 +1,31 @@
-import { existsSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { repository } from "./repository.ts";
+import type { TestProject } from "vitest/node";
+import { repository, version } from "./repository.ts";
 import { run } from "./run.ts";
+
+declare module "vitest" {
+  interface ProvidedContext {
+    /** The file that `npm pack` has made of the package `redlatch`. */
+    archive: string;
+  }
+}
 
 /** The packages that replace others under an alias, by their folders. */
 export const replacements = ["redlock", "redlock-4", "redis-semaphore"] as const;
 
-/** Builds everything that is packed, before any test reads the built files. */
-export async function setup(): Promise<void> {
+/** Builds everything that is packed, and packs `redlatch`, before any test reads the built files. */
+export async function setup(project: TestProject): Promise<() => void> {
   if (!existsSync(join(repository, ".git"))) {
     throw new Error(
       'the installation tests need a git repository: use "git clone" instead of an archive',
     );
   }
-  await run(repository, "npm", ["run", "prepare"]);
+  const folder = mkdtempSync(join(tmpdir(), "redlatch-packed-"));
+  await run(repository, "npm", ["pack", "--pack-destination", folder]);
+  project.provide("archive", join(folder, `redlatch-${version}.tgz`));
   const only = replacements.map((name) => `--filter=@redlatch/${name}`);
   await run(repository, "pnpm", ["turbo", "run", "build", ...only, "--no-update-notifier"]);
+  return () => rmSync(folder, { recursive: true, force: true });
 }

@@ -1,11 +1,11 @@
-import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { requireProgram } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { readBlocks } from "../src/documents.ts";
 import { createNewUser } from "../src/new-user.ts";
-import { copyRepository } from "../src/repository.ts";
+import { copyRepository, repository } from "../src/repository.ts";
 import { execute, run } from "../src/run.ts";
 
 /** Copies the tracked files into a new home folder. The copy has no `node_modules` and no build. */
@@ -49,8 +49,14 @@ it("the README's demo works in a fresh clone with only Node and npm, and a secon
 
 it("the demo, `npm test` and `npm install` can follow each other, and the demo builds a changed private package", async () => {
   const { clone } = await createHomeWithClone();
-  const runDemo = () => execute("npm", ["run", "demo", "--", "--seconds", "6"], { cwd: clone });
-  expectProof((await runDemo()).stdout);
+  const runDemo = (...args: string[]) =>
+    execute("npm", ["run", "demo", "--", ...args], { cwd: clone });
+  // The test above covers the first build and the first demo. This one reuses the checkout's build and type check.
+  for (const result of ["dist", ".cache/sources.tsbuildinfo"]) {
+    const path = join(repository, result);
+    if (existsSync(path)) cpSync(path, join(clone, result), { recursive: true });
+  }
+  expect(listSteps((await runDemo("--help")).stderr)).toContain("Installing");
 
   // npm damages an installation of pnpm that has the tools for tests.
   await run(clone, "pnpm", ["install", "--frozen-lockfile", "--filter=@redlatch/scripts"]);
@@ -62,7 +68,7 @@ it("the demo, `npm test` and `npm install` can follow each other, and the demo b
   expect(tested).toContain("The quick tests passed");
 
   appendFileSync(join(clone, "packages/connection/src/index.ts"), 'console.log("Changed");\n');
-  const { stdout, stderr } = await runDemo();
+  const { stdout, stderr } = await runDemo("--seconds", "6");
   expectProof(stdout);
   expect(listSteps(stderr)).toEqual(["Building"]);
   expect(readFileSync(join(clone, "dist/ioredis.js"), "utf8")).toContain('console.log("Changed")');

@@ -1,9 +1,9 @@
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { freePort, restServer, type ServerPool, startServers } from "@redlatch/test-servers";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { Target } from "../../../apps/cloudflare-worker/test/target.ts";
 import { Endpoint } from "../../../apps/node-cron/test/endpoint.ts";
 import { bun } from "../../runtimes/src/runtimes.ts";
@@ -15,12 +15,11 @@ import { startRegistry } from "../src/start-registry.ts";
 // Takes commands and programs from the documents, and runs them in the state that the text assumes.
 
 const folder = mkdtempSync(join(tmpdir(), "redlatch-documented-"));
-const archive = join(folder, `redlatch-${version}.tgz`);
+const archive = inject("archive");
 let pool: ServerPool;
 
 beforeAll(async () => {
   pool = await startServers(1);
-  await run(repository, "npm", ["pack", "--pack-destination", folder]);
 });
 
 afterAll(async () => {
@@ -127,7 +126,9 @@ it("Yarn 4 installs the packed file, and runs the README's first program and the
 it("the global installation puts the command on the PATH", async () => {
   const [command] = readBlocks("docs/installing.md", "The command");
   const prefix = createFolder();
-  await runLines(folder, command!.replace("VERSION", version), { npm_config_prefix: prefix });
+  await runLines(dirname(archive), command!.replace("VERSION", version), {
+    npm_config_prefix: prefix,
+  });
   expect(await run(folder, join(prefix, "bin/redlatch"), ["--version"])).toBe(`${version}\n`);
 });
 

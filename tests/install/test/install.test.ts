@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import ts from "typescript";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, inject, it } from "vitest";
 import { installNpm } from "../src/npm-versions.ts";
 import { packageManagers } from "../src/package-managers.ts";
 import {
@@ -32,13 +32,12 @@ const programs = fileURLToPath(new URL("../programs", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "redlatch-install-"));
 let pool: ServerPool;
 
-const archive = join(folder, `redlatch-${version}.tgz`);
+const archive = inject("archive");
 const clone = join(folder, "repository");
 const readme = readFileSync(join(repository, "README.md"), "utf8");
 
 beforeAll(async () => {
   pool = await startServers(1);
-  await run(repository, "npm", ["pack", "--pack-destination", folder]);
   await copyRepository(clone);
   await commitBuild(clone);
 });
