@@ -4,7 +4,7 @@ import type { Clock } from "../runtime/clock.ts";
 import type { Platform } from "../runtime/platform.ts";
 import type { Background } from "./background.ts";
 import { PendingRepairs } from "./pending-repairs.ts";
-import { isCrossSlot, isRefusal, type OnVote } from "./run-script.ts";
+import { isCrossSlot, isRefusal, isUnknownScript, type OnVote } from "./run-script.ts";
 import type { Warnings } from "./warnings.ts";
 
 /** A node is suspected after this many timeouts in a row. One may be a pause of the node, or of this process. */
@@ -117,6 +117,8 @@ export class NodeHealth {
     this.#probeAtMs = nowMs + Math.max(timeoutMs, UNANSWERED_INTERVAL_MS);
     ask((vote) => {
       this.#probeAtMs = nowMs + PROBE_INTERVAL_MS;
+      // A node that has restarted may answer too late to be sent the script.
+      if (vote.outcome === "failed" && isUnknownScript(vote.cause)) this.recordAnswer();
       if (vote.outcome === "failed") return;
       this.recordAnswer();
       this.recordVote(vote);

@@ -1,15 +1,16 @@
 import type { Background } from "./background.ts";
 
-/** The pause before the node is probed for a new lease. Each later pause is twice as long. */
+/** The pause before the node is probed for a new lease. Each later pause is twice as long, up to the longest. */
 const FIRST_PAUSE_MS = 1_000;
+const LONGEST_PAUSE_MS = 8_000;
 
 /** How many leases wait for one node. Some programs never release their locks, which would fill the memory. */
 const MAX_REPAIRS = 10_000;
 
 /** The repair of one lease on a node that it has skipped. */
 export interface PendingRepair {
-  /** Whether the lease is still valid. */
-  readonly isNeeded: boolean;
+  /** Whether the lease is still valid, or has left something on the other nodes. */
+  readonly isUseful: boolean;
   /** Asks the node whether it is back. */
   probe(): void;
   repair(): void;
@@ -48,7 +49,7 @@ export class PendingRepairs {
     if (this.#health.isSuspected) return;
     for (const pending of this.#repairs) {
       this.delete(pending);
-      if (pending.isNeeded) pending.repair();
+      if (pending.isUseful) pending.repair();
     }
   }
 
@@ -57,11 +58,11 @@ export class PendingRepairs {
     this.#pause?.cancel();
     const cancel = this.#background.schedule(ms, () => {
       this.sendIfBack();
-      for (const pending of this.#repairs) if (!pending.isNeeded) this.delete(pending);
+      for (const pending of this.#repairs) if (!pending.isUseful) this.delete(pending);
       const [oldest] = this.#repairs;
       if (!oldest) return;
       oldest.probe();
-      this.#probeAfter(2 * ms);
+      this.#probeAfter(Math.min(2 * ms, LONGEST_PAUSE_MS));
     });
     this.#pause = { ms, cancel };
   }

@@ -94,7 +94,7 @@ export function runScript(
 }
 
 /** Valkey GLIDE reports "NoScriptError" instead of "NOSCRIPT". */
-const isUnknownScript = (error: Error): boolean => /NOSCRIPT|NoScript/.test(String(error));
+export const isUnknownScript = (error: Error): boolean => /NOSCRIPT|NoScript/.test(String(error));
 
 /** Whether a node has refused a script because its keys may be on several servers. */
 export const isCrossSlot = ({ message }: Error): boolean => /CROSSSLOT|^twemproxy/i.test(message);

@@ -25,7 +25,7 @@ export interface Write {
   readonly options: readonly string[];
 }
 
-/** Ways to store a record. With both, whatever the older records overrule stays overruled until they would expire. */
+/** Ways to store a record. With either, whatever the older records overrule stays overruled until they would expire. */
 export interface StorePlan {
   /** The record itself outlives the older ones. */
   readonly plain: Write;

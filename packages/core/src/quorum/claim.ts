@@ -18,14 +18,14 @@ import { type PreviousAttempt, sendAfter } from "./previous-attempt.ts";
 import type { Contents, Primitive, WrapCall } from "./primitive.ts";
 import { explainRefusal, withRestartGuard } from "./restart-guard.ts";
 import { broadcastToSeparateServers } from "./same-server.ts";
-import { SuspectedNode } from "./suspected-node.ts";
+import { SkippedNode } from "./skipped-node.ts";
 import { broadcastWithoutSuspects } from "./suspects.ts";
 
 /**
  * The keys of one attempt or lease on all nodes. Sets, extends, repairs and releases them, and leaves none behind, even
  * if answers are late or lost.
  */
-export class Claim implements Contents, ReleasedKeys {
+export class Claim implements ReleasedKeys {
   readonly value: string;
   readonly nodeGroup: NodeGroup;
   readonly settings: Settings;
@@ -43,7 +43,7 @@ export class Claim implements Contents, ReleasedKeys {
   #isHeld = false;
   #release: KeyRelease | undefined;
   /** By index: the nodes that were suspected in any round. Usually there are none. */
-  #suspects: Map<number, SuspectedNode> | undefined;
+  #suspects: Map<number, SkippedNode> | undefined;
 
   constructor(
     nodeGroup: NodeGroup,
@@ -65,8 +65,10 @@ export class Claim implements Contents, ReleasedKeys {
     return this.#primitive;
   }
 
-  get isHeld(): boolean {
-    return this.#isHeld;
+  /** Whether there is still something to send to a node that was skipped. */
+  get canCatchUp(): boolean {
+    if (this.#release) return this.#release.canCatchUp;
+    return this.#isHeld && this.keyStates.promisedMs >= 1;
   }
 
   /** With fencing: first the proposed token, and then the one that a majority has stored. */
@@ -199,10 +201,22 @@ export class Claim implements Contents, ReleasedKeys {
     this.#write(index, { ...call, sendsText: true }, ttlMs, this.writeOptions, onVote);
   }
 
+  /**
+   * Lets a node that was skipped keep the keys as long as the majority does. A node that should still have them only gets
+   * an extension, because a repair would hide that it has lost data.
+   */
+  catchUp(index: number, onRepair: OnVote): void {
+    const ttlMs = Math.floor(this.keyStates.promisedMs);
+    if (this.#release) this.#release.catchUp(index, onRepair);
+    else if (this.keyStates.hasPromised(index)) this.#extendOn(index, ttlMs);
+    else this.repair(index, ttlMs, onRepair);
+  }
+
   /** Releases the keys on every node that may have them. */
   release(options: ReleaseOptions = {}): Broadcast {
     this.letGo();
     this.#release = new KeyRelease(this, options);
+    this.#suspects?.forEach((suspect) => void suspect.repairWhenBack());
     return this.#release.broadcast;
   }
 
@@ -247,6 +261,16 @@ export class Claim implements Contents, ReleasedKeys {
     this.repair(index, this.keyStates.leftMs, ({ outcome }) => {
       // The node may have granted our key to the new holder of another one, who takes it back now, too.
       if (outcome === "denied") this.repair(index, this.keyStates.leftMs);
+    });
+  }
+
+  /** Extends the keys on one node. The answer does not count as a vote. */
+  #extendOn(index: number, ttlMs: number): void {
+    const node = this.#node(index);
+    const sentMs = this.keyStates.noteTtl(ttlMs);
+    const call = this.#primitive.extend(node, this, ttlMs);
+    requestVote(node, { ...call, sendsText: true }, this.writeOptions, ({ outcome }) => {
+      if (outcome === "granted") this.#noteGrant(index, sentMs, ttlMs);
     });
   }
 
@@ -295,9 +319,9 @@ export class Claim implements Contents, ReleasedKeys {
     );
   }
 
-  #getSuspect(index: number): SuspectedNode {
+  #getSuspect(index: number): SkippedNode {
     this.#suspects ??= new Map();
-    const suspect = this.#suspects.get(index) ?? new SuspectedNode(this, index);
+    const suspect = this.#suspects.get(index) ?? new SkippedNode(this, index);
     this.#suspects.set(index, suspect);
     return suspect;
   }

@@ -15,7 +15,7 @@ import { atMost } from "../runtime/clock.ts";
 import { shortLived } from "../runtime/short-lived.ts";
 import { Broadcast, isDecidedByMajority } from "./broadcast.ts";
 import type { KeyStates } from "./key-states.ts";
-import type { Primitive, WrapCall } from "./primitive.ts";
+import type { Contents, Primitive, WrapCall } from "./primitive.ts";
 
 /** How keys are released. */
 export interface ReleaseOptions {
@@ -36,11 +36,10 @@ export interface ReleaseOptions {
 }
 
 /** The keys to release. */
-export interface ReleasedKeys {
+export interface ReleasedKeys extends Contents {
   readonly nodeGroup: NodeGroup;
   readonly settings: Settings;
   readonly primitive: Primitive;
-  readonly value: string;
   readonly keyStates: KeyStates;
   /** What each node has answered to the acquisition. */
   readonly votes: readonly Vote[];
@@ -57,6 +56,8 @@ export class KeyRelease {
   readonly #options: ReleaseOptions;
   /** Until when the keys stay, by the monotonic clock. 0 if they are deleted at once. */
   readonly #keepUntilMs: number;
+  /** Until when a node that was skipped may be sent a release that stores something. Its TTL counts from its arrival. */
+  readonly #storeUntilMs: number = 0;
   /** By node, while the release is repeated: ends the pause before the next one. */
   readonly #endPause: ((() => void) | undefined)[] = [];
   #onRepeated: (() => void) | undefined;
@@ -66,6 +67,9 @@ export class KeyRelease {
     this.#keys = keys;
     this.#options = options;
     this.#keepUntilMs = options.keepMs ? nodeGroup.clock.monotonicMs() + options.keepMs : 0;
+    if (keys.primitive.storesAtRelease && !options.isUndo)
+      this.#storeUntilMs =
+        nodeGroup.clock.monotonicMs() + roundTimeoutMs(nodeGroup.nodes, settings);
     if (keys.primitive.ignoresToken) writeOptions.abort();
     this.broadcast = new Broadcast(
       nodeGroup,
@@ -82,6 +86,25 @@ export class KeyRelease {
       }),
     );
     if (settings.waitUntil) nodeGroup.background.track(this.#untilHarmless(), settings.waitUntil);
+  }
+
+  /** Whether the release leaves something on the nodes that a skipped one should get, too. */
+  get canCatchUp(): boolean {
+    const untilMs = this.#storeUntilMs || this.#keepUntilMs;
+    return untilMs > this.#keys.nodeGroup.clock.monotonicMs();
+  }
+
+  /** Sends a node that was skipped what the release has stored, or the keys that stay for `minHoldMs`. */
+  catchUp(index: number, onRepair: OnVote): void {
+    const { nodeGroup, primitive, writeOptions } = this.#keys;
+    const node = nodeGroup.nodes[index] as RedisNode;
+    if (this.#storeUntilMs) {
+      requestVote(node, this.#keys.buildRelease(index, 0), writeOptions, () => {});
+      return;
+    }
+    const keepMs = Math.ceil(this.#keepUntilMs - nodeGroup.clock.monotonicMs());
+    const call = primitive.repair(node, this.#keys, keepMs);
+    requestVote(node, { ...call, sendsText: true }, writeOptions, onRepair);
   }
 
   /** A command to set the keys was answered after the release had begun. It may have been executed after it. */

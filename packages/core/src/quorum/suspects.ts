@@ -6,7 +6,7 @@ import { createDeferred } from "../runtime/deferred.ts";
 import type { Broadcast, BroadcastRequest } from "./broadcast.ts";
 import type { KeyStates } from "./key-states.ts";
 import { broadcastToSeparateServers } from "./same-server.ts";
-import type { SuspectedNode } from "./suspected-node.ts";
+import type { SkippedNode } from "./skipped-node.ts";
 
 /**
  * Starts a round that asks suspected nodes only if it needs them, because unanswered commands take memory or connections.
@@ -15,7 +15,7 @@ export function broadcastWithoutSuspects(
   nodeGroup: NodeGroup,
   keyStates: KeyStates,
   request: BroadcastRequest,
-  getSuspect: (index: number) => SuspectedNode,
+  getSuspect: (index: number) => SkippedNode,
 ): Broadcast {
   const { nodes, health, clock } = nodeGroup;
   const suspects = nodes.filter((_, index) => health[index]?.isSuspected);

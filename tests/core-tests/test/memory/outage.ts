@@ -44,10 +44,10 @@ export class Server implements RedisNode {
     this.name = name;
   }
 
-  /** All keys except the list of nodes, which a process stores only once. */
+  /** All keys except the list of nodes and a leader's term, which do not have to be on every node. */
   get keys(): string[] {
     const keys = Object.keys(this.memory.dump());
-    return keys.filter((key) => !key.startsWith("node-list:")).sort();
+    return keys.filter((key) => !/^(node-list|term-0lqh):/.test(key)).sort();
   }
 
   async send(command: Command): Promise<unknown> {

@@ -1,6 +1,6 @@
-import type { Redlock } from "@redlatch/core";
+import { once, type Redlock } from "@redlatch/core";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { first, lost, slowReply } from "./recording-node.ts";
+import { first, late, lost, slowReply } from "./recording-node.ts";
 import { createSetup, heard, type TestSetup } from "./test-setup.ts";
 
 const LIMIT_MS = 50;
@@ -208,6 +208,41 @@ describe("a suspected node that has recovered", () => {
     await setup.release(lease);
   });
 
+  it("gets the lock if it answers late that it does not know the probe's script", async () => {
+    const { setup, redlock, node } = await recover();
+    node.memory.flushScripts();
+    node.fault = first(1, late(setup.clock, 500));
+    const lease = await setup.run(redlock.acquire("a"));
+    await setup.clock.advance(500);
+    expect(setup.keys()).toHaveLength(3);
+    await setup.release(lease);
+  });
+
+  it("gets the lock although a competitor has its key for a moment", async () => {
+    const { setup, redlock } = await recover();
+    setup.occupy([0], 30);
+    const lease = await setup.run(redlock.acquire("a"));
+    await setup.clock.advance(100);
+    expect(setup.keys()).toHaveLength(3);
+    await setup.release(lease);
+  });
+
+  it("gets the keys that stay for minHoldMs, even if the work has ended before its answer", async () => {
+    const { setup, redlock } = await recover();
+    await setup.run(redlock.using("a", { minHoldMs: 5_000 }, () => {}));
+    await setup.clock.advance(4_900);
+    expect(setup.keys()).toHaveLength(3);
+    await setup.clock.advance(200);
+  });
+
+  it("gets the result of once, even if the work has ended before its answer", async () => {
+    const { setup, redlock } = await recover();
+    await setup.run(once(redlock, "a", { keepMs: 1_000 }, () => "paid"));
+    await setup.clock.advance(100);
+    expect(setup.keys()).toEqual(Array(3).fill(expect.stringContaining("paid")));
+    await setup.clock.advance(10_000);
+  });
+
   it("gets no lock that has ended before its answer", async () => {
     const { setup, redlock, node } = await recover();
     node.fault = slowReply(setup.clock, 500);
@@ -248,7 +283,7 @@ describe("a suspected node that still hangs", () => {
     }
   });
 
-  it("gets ten probes while twenty locks are held for ten minutes", async () => {
+  it("gets a probe every eight seconds while twenty locks are held for ten minutes", async () => {
     const setup = createSetup(3);
     const redlock = await suspecting(setup, [0]);
     await setup.clock.advance(60_000);
@@ -258,7 +293,7 @@ describe("a suspected node that still hangs", () => {
       Promise.all(names.map((name) => redlock.acquire(name, { ttlMs: 3_600_000 }))),
     );
     await setup.clock.advance(600_000);
-    expect(setup.node(0).sent).toHaveLength(10);
+    expect(setup.node(0).sent).toHaveLength(3 + 600 / 8);
     for (const lease of leases) await setup.release(lease);
   });
 });

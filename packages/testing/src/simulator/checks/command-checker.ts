@@ -114,7 +114,8 @@ export class CommandChecker implements LinkWitness {
         noteVote(attempt, node, withoutLine(reply));
         attempt.isInLine ||= reply !== withoutLine(reply);
         if (hadKeys(reply)) attempt.isVoteHeldBack = true;
-        if (isGrant(reply) && isStraggler(message, attempt)) attempt.stragglers.add(node);
+        if (isGrant(reply) && isStraggler(message, attempt) && !endsWithMinHold(message, attempt))
+          attempt.stragglers.add(node);
         break;
       default:
     }
@@ -144,6 +145,7 @@ export class CommandChecker implements LinkWitness {
 
   #sentExtension(message: Message, attempt: Attempt, process: Process, node: SimulatedNode): void {
     const { operations, terms } = this.#parts;
+    if (isCatchUp(message, attempt)) return;
     this.#mayLive(message, attempt);
     const adds = operations.isOpen("extend by", process, attempt.keys);
     const asked = adds || operations.isOpen("extend", process, attempt.keys);
@@ -213,7 +215,7 @@ export class CommandChecker implements LinkWitness {
    * A node reports in time that the keys are gone. If the script was sent twice, the timeout of the round counts.
    */
   #noteLoss(message: Message, { extension }: Attempt, node: SimulatedNode, reply: NodeReply): void {
-    if (!extension || message.sentAtMs < extension.sentMs) return;
+    if (!extension?.asked.has(node) || message.sentAtMs < extension.sentMs) return;
     const { world, limitMs } = this.#parts;
     if (world.nowMs >= extension.sentMs + limitMs * 0.98) return;
     // It is not known for which round the script was sent again.
@@ -238,6 +240,19 @@ function askedMs(message: Message, attempt: Attempt, node: SimulatedNode): numbe
   if (message.isResent) return attempt.unknownMs.get(node) ?? message.sentAtMs;
   const hasPromised = message.sentAtMs < (attempt.promisedUntilMs.get(node) ?? 0);
   return attempt.extension && hasPromised ? message.sentAtMs : attempt.startedMs;
+}
+
+/** Whether an extension belongs to no round, and only gives a node that was skipped the time that others have already. */
+function isCatchUp(message: Message, attempt: Attempt): boolean {
+  const ttlMs = commandTtlMs(message);
+  if (message.command[0] !== "EVAL" || message.isResent) return false;
+  return !attempt.lastingTtlsMs.has(ttlMs) && message.sentAtMs + ttlMs <= attempt.keysUntilMs;
+}
+
+/** Whether a command sets keys only for the rest of `minHoldMs`, so that they need no release. */
+function endsWithMinHold(message: Message, { terms }: Attempt): boolean {
+  const isRepair = message.command[0] === "EVAL" && !message.isResent;
+  return isRepair && commandTtlMs(message) <= (terms?.minHoldMs ?? 0);
 }
 
 function noteVote(attempt: Attempt, node: SimulatedNode, reply: NodeReply): void {

@@ -5,28 +5,29 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 import type { NodeHealth } from "../nodes/node-health.ts";
 import { type PendingRepair, PendingRepairs } from "../nodes/pending-repairs.ts";
 import { type OnVote, requestVote } from "../nodes/run-script.ts";
-import type { KeyStates } from "./key-states.ts";
-import type { Contents, Primitive } from "./primitive.ts";
+import type { Primitive } from "./primitive.ts";
+
+/** A denied repair is sent again after each of these parts of the node's timeout. */
+const REPAIR_AGAIN_AFTER = [0.05, 0.25, 1];
 
 /** The claim whose rounds may skip a node. */
-interface SkippingClaim extends Contents {
+interface SkippingClaim {
   readonly nodeGroup: NodeGroup;
   readonly settings: Settings;
   readonly primitive: Primitive;
-  readonly keyStates: KeyStates;
-  readonly writeOptions: CommandOptions;
-  readonly isHeld: boolean;
-  repair(index: number, leftMs: number, onVote?: OnVote): void;
+  readonly canCatchUp: boolean;
+  catchUp(index: number, onRepair: OnVote): void;
 }
 
 /** A suspected node, as one claim sees it. If the claim's lease has skipped the node, it gets the keys once it is back. */
-export class SuspectedNode implements PendingRepair {
+export class SkippedNode implements PendingRepair {
   readonly #claim: SkippingClaim;
   readonly #index: number;
   readonly #node: RedisNode;
   readonly #health: NodeHealth;
   readonly #repairs: PendingRepairs;
   #isSkipped = false;
+  #denials = 0;
 
   constructor(claim: SkippingClaim, index: number) {
     const { nodes, health, platform, background } = claim.nodeGroup;
@@ -40,9 +41,8 @@ export class SuspectedNode implements PendingRepair {
       : this.#health.pendingRepairs;
   }
 
-  get isNeeded(): boolean {
-    const { isHeld, keyStates, nodeGroup } = this.#claim;
-    return isHeld && keyStates.promisedMs >= 1 && !nodeGroup.background.isClosed;
+  get isUseful(): boolean {
+    return this.#claim.canCatchUp && !this.#claim.nodeGroup.background.isClosed;
   }
 
   /** Sends a command that changes nothing, unless the node was asked recently. */
@@ -53,8 +53,7 @@ export class SuspectedNode implements PendingRepair {
       const options = new CommandOptions(primitive.key);
       const cancel = nodeGroup.clock.after(limitMs, () => options.abort(), true);
       const read = primitive.read(this.#node, { value: "", fence: undefined }, 0);
-      // A node that has restarted knows no script.
-      requestVote(this.#node, { ...read, sendsText: true }, options, (vote) => {
+      requestVote(this.#node, read, options, (vote) => {
         cancel();
         onVote(vote);
         this.#repairs.sendIfBack();
@@ -69,7 +68,7 @@ export class SuspectedNode implements PendingRepair {
 
   /** Does nothing until the node was skipped and the claim is held, which can happen in either order. */
   repairWhenBack(): void {
-    if (!this.#isSkipped || !this.isNeeded) return;
+    if (!this.#isSkipped || !this.isUseful) return;
     this.#repairs.add(this);
     this.#repairs.sendIfBack();
   }
@@ -79,15 +78,18 @@ export class SuspectedNode implements PendingRepair {
   }
 
   repair(): void {
-    this.#claim.repair(this.#index, this.#claim.keyStates.promisedMs, (vote) => {
-      if (vote.outcome === "granted" && vote.hadKeys && this.isNeeded) this.#extend();
+    this.#isSkipped = false;
+    this.#claim.catchUp(this.#index, ({ outcome }) => {
+      if (outcome === "denied") this.#repairLater();
     });
   }
 
-  /** The node has only missed extensions, and a repair leaves the TTL of existing keys as it is. */
-  #extend(): void {
-    const { primitive, keyStates, writeOptions } = this.#claim;
-    const call = primitive.extend(this.#node, this.#claim, Math.ceil(keyStates.promisedMs));
-    requestVote(this.#node, { ...call, sendsText: true }, writeOptions, () => {});
+  /** A competitor whose attempt has failed on the other nodes may have the keys for a moment. */
+  #repairLater(): void {
+    const { nodeGroup, settings } = this.#claim;
+    const share = REPAIR_AGAIN_AFTER[this.#denials++];
+    if (share === undefined || !this.isUseful) return;
+    const delayMs = share * voteTimeoutMs(this.#node, settings);
+    nodeGroup.background.schedule(delayMs, () => this.noteSkipped());
   }
 }
