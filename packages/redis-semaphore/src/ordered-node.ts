@@ -36,39 +36,42 @@ export class OrderedNode implements RedisNode {
   readonly ordered = true;
   readonly atMostOnce = false;
   readonly #node: RedisNode;
-  readonly #lockTimeout: number;
+  readonly #lockTimeoutMs: number;
   /** How long to wait for a command that cannot delete the next lock, but only delay it. */
   readonly #shortWaitMs: number;
   /** The commands since the last removal that have no answer. */
   #unanswered = new Set<Promise<unknown>>();
   #unansweredRemovals = 0;
+  /** How often the holder has changed its identifier. */
+  #generation = 0;
   /** Whether the holder has sent nothing since its last removal, so that another one cannot delete a lock. */
   #endsWithRemoval = false;
   /** Resolves when later commands may be written. Undefined if they may. */
-  #removals: Promise<unknown> | undefined;
+  #barrier: Promise<unknown> | undefined;
 
-  constructor(node: RedisNode, lockTimeout: number) {
+  constructor(node: RedisNode, lockTimeoutMs: number) {
     this.name = node.name;
     this.#node = node;
-    this.#lockTimeout = lockTimeout;
-    this.#shortWaitMs = Math.min(lockTimeout * SHORT_WAIT_SHARE, BACKGROUND_MS);
+    this.#lockTimeoutMs = lockTimeoutMs;
+    this.#shortWaitMs = Math.min(lockTimeoutMs * SHORT_WAIT_SHARE, BACKGROUND_MS);
   }
 
   /** Whether a removal may still reach the server. */
   get isRemoving(): boolean {
-    return this.#unansweredRemovals > 0 || this.#removals !== undefined;
+    return this.#unansweredRemovals > 0 || this.#barrier !== undefined;
   }
 
   /** Notes that the holder has a new identifier, whose locks the removals so far cannot delete. */
   noteNewIdentifier(): void {
-    if (this.#removals) this.#holdBackUntil(settlesWithin(this.#shortWaitMs, this.#removals));
+    this.#generation++;
+    if (this.#barrier) this.#holdBackUntil(settlesWithin(this.#shortWaitMs, this.#barrier));
   }
 
   send(command: Command, options: SendOptions): Promise<unknown> {
     const write: Write = () => this.#node.send(command, options);
     this.#endsWithRemoval = isRemoval(command);
     if (this.#endsWithRemoval) return this.#remove(write);
-    const turn = isAttempt(command) ? this.#waitToAttempt(options) : this.#removals;
+    const turn = isAttempt(command) ? this.#waitToAttempt(options) : this.#barrier;
     const answer = turn?.then(write) ?? write();
     const commands = this.#unanswered.add(answer);
     const forget = (): unknown => commands.delete(answer);
@@ -81,9 +84,9 @@ export class OrderedNode implements RedisNode {
    * back. A write costs more CPU time if the server has gone to sleep since the last one.
    */
   async #waitToAttempt(options: SendOptions): Promise<void> {
-    if (!this.#removals) return;
-    await this.#removals;
-    // Its own removal has overtaken it meanwhile.
+    if (!this.#barrier) return;
+    await this.#barrier;
+    // The attempt has been undone or released meanwhile, so nothing would remove its keys.
     if (options.signal.aborted) throw options.signal.reason;
   }
 
@@ -92,15 +95,15 @@ export class OrderedNode implements RedisNode {
     this.#unanswered = new Set();
     const answer = this.#writeRemoval(write);
     const ended = this.#completeRemoval(answer, earlier, write);
-    this.#holdBackUntil(Promise.all([this.#removals, ended]));
+    this.#holdBackUntil(Promise.all([this.#barrier, ended]));
     return answer;
   }
 
   #holdBackUntil(ended: Promise<unknown>): void {
-    const removals = ended.then(() => {
-      if (this.#removals === removals) this.#removals = undefined;
+    const barrier = ended.then(() => {
+      if (this.#barrier === barrier) this.#barrier = undefined;
     });
-    this.#removals = removals;
+    this.#barrier = barrier;
   }
 
   #writeRemoval(write: Write): Promise<unknown> {
@@ -117,16 +120,19 @@ export class OrderedNode implements RedisNode {
     earlier: ReadonlySet<Promise<unknown>>,
     write: Write,
   ): Promise<void> {
-    const isAnswered = await settlesWithin(this.#lockTimeout, answer);
+    const generation = this.#generation;
+    const isAnswered = await settlesWithin(this.#lockTimeoutMs, answer);
     if (!isAnswered || earlier.size === 0) return;
     const overtaken = Promise.allSettled(earlier);
     const haveEnded = await settlesWithin(this.#shortWaitMs, overtaken);
-    if (haveEnded) await settlesWithin(this.#lockTimeout, this.#writeRemoval(write));
-    else overtaken.then(() => this.#removeAgainIfIdle(write));
+    if (haveEnded) await settlesWithin(this.#lockTimeoutMs, this.#writeRemoval(write));
+    else overtaken.then(() => this.#removeAgainIfSafe(write, generation));
   }
 
-  #removeAgainIfIdle(write: Write): void {
-    if (this.#endsWithRemoval) this.#remove(write);
+  #removeAgainIfSafe(write: Write, generation: number): void {
+    const isForOldIdentifier = generation !== this.#generation;
+    if (isForOldIdentifier) this.#writeRemoval(write);
+    else if (this.#endsWithRemoval) this.#remove(write);
   }
 }
 

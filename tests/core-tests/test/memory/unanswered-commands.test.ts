@@ -1,5 +1,5 @@
 import { type LockOptions, Mutex, Semaphore } from "@redlatch/redis-semaphore";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { lose, type Route, run, Server, sleep, useFakeTimers } from "./outage.ts";
 
 // The server poses as a pool of connections: one command is slow or lost, and later ones overtake it.
@@ -93,6 +93,26 @@ describe.each([
     await run(lock.release());
     await run(lock.acquire());
     expect(lock.identifier).toBe(identifier);
+  });
+
+  it("reports the loss if a release with a chosen identifier takes longer than lockTimeout", async () => {
+    const onLockLost = vi.fn();
+    const { lock, routeNext } = setUp({ identifier: "job", onLockLost });
+    await run(lock.acquire());
+    routeNext(delay(12_000));
+    await run(lock.release());
+    await run(lock.acquire());
+    await run(sleep(6_000));
+    expect(onLockLost).toHaveBeenCalledOnce();
+  });
+
+  it("is not kept out by its own attempt that arrives while it goes on polling", async () => {
+    const { pool, lock, routeNext } = setUp();
+    await run(create(pool, { lockTimeout: 12_100, refreshInterval: 0 }).acquire());
+    const startMs = Date.now();
+    routeNext(delay(12_150));
+    await run(lock.acquire());
+    expect(Date.now() - startMs).toBeLessThan(13_000);
   });
 
   it("undoes an attempt that arrives long after its timeout", async () => {
