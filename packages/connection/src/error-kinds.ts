@@ -20,11 +20,14 @@ export const cannotStore = (error: unknown): boolean =>
 const REDIS_CODES =
   /\b(ASK|BUSY|CLUSTERDOWN|CROSSSLOT|ERR|LOADING|MASTERDOWN|MISCONF|MOVED|NOAUTH|NOPERM|NOREPLICAS|NOSCRIPT|OOM|READONLY|TRYAGAIN|WRONGPASS|WRONGTYPE)\b/;
 const GLIDE_WORDS = /signalled by the server|NoScript/;
+/** For drivers that remove the code: the errors with which Redis also refuses a PING or a subscription. */
+const REDIS_WORDS = /busy running|no permissions|Authentication required/i;
 
 /** Whether an error is known to be an answer of the server. Any other error may still be one. */
 export function isServerError(error: unknown): boolean {
   const text = describe(error);
-  return REDIS_CODES.test(text) || GLIDE_WORDS.test(text) || isReplica(error) || cannotStore(error);
+  const isKnown = [REDIS_CODES, REDIS_WORDS, GLIDE_WORDS].some((pattern) => pattern.test(text));
+  return isKnown || isReplica(error) || cannotStore(error);
 }
 
 /** Whether the driver has given up on a command without an answer, as after a timeout of its own. */

@@ -17,4 +17,4 @@ export { after, nextTick } from "./runtime/timer.ts";
 export { warnOnce } from "./runtime/warn.ts";
 export { Subscriber } from "./subscriber.ts";
 export { Supervisor } from "./supervisor.ts";
-export { OPEN_TIMEOUT_MS } from "./time-limits.ts";
+export { GRACE_MS, OPEN_TIMEOUT_MS, SILENCE_MS } from "./time-limits.ts";

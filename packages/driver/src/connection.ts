@@ -2,14 +2,18 @@ import {
   after,
   type Connection,
   type ConnectionEvents,
+  GRACE_MS,
   hidePassword,
   isServerError,
   isUnanswered,
   markUnanswered,
+  SILENCE_MS,
 } from "@redlatch/connection";
 import type { Command } from "@redlatch/core";
 import type { DriverConnection, OpenConnection } from "./contract.ts";
 import { readText, toError } from "./errors.ts";
+
+type ProbeResult = "alive" | "lost" | "unknown";
 
 const CLOSED = "the connection was closed";
 
@@ -24,12 +28,14 @@ export class GuardedConnection implements Connection {
   readonly #events: ConnectionEvents;
   readonly #isOrdered: boolean;
   readonly #attempt = new AbortController();
-  /** Rejects the unanswered commands, which a driver may forget when it is closed. */
-  readonly #unanswered = new Set<(error: Error) => void>();
+  /** Rejects the commands in flight, which a driver may forget when it is closed. */
+  readonly #pending = new Set<(error: Error) => void>();
+  readonly #startedMs = performance.now();
   #connection: DriverConnection | undefined;
+  #hasAnswered = false;
   #hasEnded = false;
   /** Shared by the commands that fail while it runs. */
-  #runningProbe: Promise<"alive" | "lost" | "unknown"> | undefined;
+  #runningProbe: Promise<ProbeResult> | undefined;
 
   constructor(open: OpenConnection, events: ConnectionEvents, { ordered }: { ordered: boolean }) {
     this.#events = events;
@@ -65,7 +71,7 @@ export class GuardedConnection implements Connection {
     this.#hasEnded = true;
     if (this.#connection) closeQuietly(this.#connection);
     else this.#attempt.abort();
-    for (const reject of this.#unanswered) reject(new Error(CLOSED));
+    for (const reject of this.#pending) reject(new Error(CLOSED));
   }
 
   async #start(open: OpenConnection): Promise<void> {
@@ -86,8 +92,12 @@ export class GuardedConnection implements Connection {
     return new Promise((resolve, reject) => {
       if (!this.#connection || this.#hasEnded) throw new Error(CLOSED);
       const reply = Promise.resolve(send(this.#connection));
-      this.#unanswered.add(reject);
-      reply.then(resolve, reject).then(() => this.#unanswered.delete(reject));
+      this.#pending.add(reject);
+      const onReply = (value: unknown): void => {
+        this.#hasAnswered = true;
+        resolve(value);
+      };
+      reply.then(onReply, reject).then(() => this.#pending.delete(reject));
     });
   }
 
@@ -100,7 +110,7 @@ export class GuardedConnection implements Connection {
 
   /** The command waits for the probe, because the core retries it only if its connection is known to be lost. */
   async #rejectAfterProbe(error: Error, key: string): Promise<never> {
-    this.#runningProbe ??= this.#probe(key).finally(() => {
+    this.#runningProbe ??= this.#probeWithTimeout(key).finally(() => {
       this.#runningProbe = undefined;
     });
     const state = await this.#runningProbe;
@@ -108,17 +118,28 @@ export class GuardedConnection implements Connection {
     throw state === "unknown" ? markUnanswered(error) : error;
   }
 
-  async #probe(key: string): Promise<"alive" | "lost" | "unknown"> {
-    const earlierCommands = [...this.#unanswered];
+  /** A client may queue the PING while it is offline. The vote would then time out, and lose its cause. */
+  #probeWithTimeout(key: string): Promise<ProbeResult> {
+    return new Promise((resolve, reject) => {
+      const cancelTimeout = after(GRACE_MS, () => resolve("unknown"));
+      this.#probe(key).then(resolve, reject).finally(cancelTimeout);
+    });
+  }
+
+  async #probe(key: string): Promise<ProbeResult> {
+    const earlierCommands = [...this.#pending];
     try {
       await this.#request((opened) => opened.send(["PING"], { key }));
       return "alive";
     } catch (reason) {
       const error = toError(reason);
       if (isServerError(error)) return "alive";
+      // The server may refuse everything in words that we do not know. That must not cost a connection for each command.
+      const isNew = performance.now() - this.#startedMs < SILENCE_MS;
+      if (isNew && !this.#hasAnswered) return "unknown";
       // A client refuses commands if it has too many in flight, and a Cluster client may have lost only one master.
       const mayStillAnswer =
-        !this.#isOrdered || earlierCommands.some((command) => this.#unanswered.has(command));
+        !this.#isOrdered || earlierCommands.some((command) => this.#pending.has(command));
       return mayStillAnswer || isUnanswered(error) ? "unknown" : "lost";
     }
   }

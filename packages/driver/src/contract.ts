@@ -27,7 +27,7 @@ export interface ConnectContext {
  */
 export interface DriverConnection {
   /**
-   * Sends a command. Resolves with Redis' reply, or rejects with Redis' message.
+   * Sends a command. Resolves with Redis' reply, or rejects with Redis' message, including its code.
    *
    * @param options - `key` is the first key of the command, for clients that route by key.
    */

@@ -23,7 +23,7 @@ export interface SupervisedNodeOptions {
   readonly minReplicas?: number | undefined;
   /**
    * Whether each connection keeps the order of commands, and never reconnects or resends. Set it to false for Valkey
-   * GLIDE, and for any Cluster client. The node then still recovers from faults, but is neither `ordered` nor
+   * GLIDE, and for any pool or Cluster client. The node then still recovers from faults, but is neither `ordered` nor
    * `atMostOnce`, and cannot have `minReplicas`.
    *
    * @defaultValue true

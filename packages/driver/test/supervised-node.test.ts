@@ -273,6 +273,11 @@ it.each([
   "NOPERM this user has no permissions",
   "-ERR unknown command",
   "Command failed: MISCONF Errors writing to the AOF file",
+  // A driver has removed the codes of these.
+  "Redis is busy running a script.",
+  "User app has no permissions to access the 'a' channel",
+  "No permissions to access a channel",
+  "Authentication required.",
   // These are the words of Valkey GLIDE.
   "BUSY: Redis is busy running a script.",
   "An error was signalled by the server: - PermissionDenied: this user has no permissions",
@@ -294,6 +299,36 @@ it.each(["NOPERM no permissions to run 'ping'", "timed out"])(
     expect(connection.close).not.toHaveBeenCalled();
   },
 );
+
+it("a server that refuses everything in unknown words costs one connection in two seconds", async () => {
+  const refuse = () => Promise.reject(new Error("not now"));
+  const { node, attempts } = createNode(({ connection }) => ({ ...connection, send: refuse }));
+  for (let call = 0; call < 30; call++) await Promise.all([send(node), pass(100)]);
+  expect(attempts).toHaveLength(2);
+});
+
+it.each([2_000, 60_000])(
+  "without onClose, a connection that is lost before its first answer is replaced after a pause of %i ms",
+  async (pauseMs) => {
+    const { node, attempts } = createNode(({ connection }) => {
+      if (attempts.length === 1) connection.send.mockRejectedValue(new Error("Broken pipe"));
+      return connection;
+    });
+    await send(node);
+    await pass(pauseMs);
+    await send(node);
+    expect(await send(node)).toBe(1);
+  },
+);
+
+it("a PING that hangs holds back the error of a command for only 200 ms", async () => {
+  const { node, connection } = await createFailingNode("Broken pipe");
+  connection.send.mockImplementation(never).mockRejectedValueOnce(new Error("Broken pipe"));
+  const reply = send(node);
+  await pass(200);
+  expect(await Promise.race([reply, "pending"])).toMatchObject({ message: "Broken pipe" });
+  expect(connection.close).not.toHaveBeenCalled();
+});
 
 it("a client that refuses commands because its queue is full keeps those in flight", async () => {
   const { node, connection } = await createFailingNode("The queue is full");
