@@ -50,8 +50,8 @@ export class Sender {
   }
 
   #dispatchLater(call: Call, nowMs: number): Promise<unknown> {
-    const { waiting, failureCause } = this.connection;
-    if (isOverloaded(waiting.count, waiting.oldestSinceMs))
+    const { backlog, failureCause } = this.connection;
+    if (isOverloaded(backlog.count, backlog.oldestSinceMs))
       return Promise.reject(notSent(call.nodeName, this.#client, failureCause));
     return new Promise((resolve, reject) => {
       const { signal } = call.options;
@@ -59,7 +59,7 @@ export class Sender {
         if (signal.aborted) reject(signal.reason);
         else resolve(this.#dispatch(call));
       };
-      waiting.add({ sinceMs: nowMs, dispatch });
+      this.connection.enqueue({ sinceMs: nowMs, dispatch });
     });
   }
 

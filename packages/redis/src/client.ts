@@ -79,7 +79,7 @@ export type Driver = Client | Pool | Cluster | Sentinel;
 export const PLAIN_REPLY: object = { typeMapping: {} };
 
 /** The argument `isReadonly` of clusters and sentinels. With true, a command could go to a replica. */
-export const ON_MASTER = false;
+export const IS_READONLY = false;
 
 export const isClient = (driver: Driver): driver is Client => "options" in driver;
 export const isPool = (driver: Driver): driver is Pool => "execute" in driver;
@@ -103,7 +103,7 @@ export const lendsClient = (sentinel: Sentinel): boolean => sentinel._execute !=
 /** Returns a client that a pool or sentinel keeps for the master. */
 export async function borrowClient(driver: Pool | Sentinel): Promise<Client | undefined> {
   const lend = async (client: Client): Promise<Client> => client;
-  return isPool(driver) ? driver.execute(lend) : driver._execute?.(ON_MASTER, lend);
+  return isPool(driver) ? driver.execute(lend) : driver._execute?.(IS_READONLY, lend);
 }
 
 /**

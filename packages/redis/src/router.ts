@@ -16,11 +16,11 @@ import {
   borrowClient,
   type Client,
   type Cluster,
+  IS_READONLY,
   isCluster,
   isPool,
   isSentinel,
   lendsClient,
-  ON_MASTER,
   PLAIN_REPLY,
   type Pool,
   type Sentinel,
@@ -89,7 +89,7 @@ export class Router {
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {
     const driver = this.#driver;
     if (isSentinel(driver) && !lendsClient(driver))
-      return driver.sendCommand(ON_MASTER, command, PLAIN_REPLY);
+      return driver.sendCommand(IS_READONLY, command, PLAIN_REPLY);
     this.#lastUsed = undefined;
     if (!driver.isOpen) throw notSent(name, driver, this.#cause);
     const master =
@@ -103,9 +103,9 @@ export class Router {
       if (isCluster(driver) && /^(MOVED|ASK) /.test(message)) {
         // The command was not executed. The driver finds the new place of the key.
         if (!this.#replication)
-          return driver.sendCommand(options.key, ON_MASTER, command, PLAIN_REPLY);
+          return driver.sendCommand(options.key, IS_READONLY, command, PLAIN_REPLY);
         // It would not wait for the replicas, so it only gets a command that makes it update its slots.
-        await driver.sendCommand(options.key, ON_MASTER, ["PTTL", options.key]);
+        await driver.sendCommand(options.key, IS_READONLY, ["PTTL", options.key]);
         if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
       }
       if (code !== "NOT_SENT" || master.isOpen) throw error;

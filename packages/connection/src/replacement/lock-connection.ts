@@ -7,7 +7,7 @@ import { GRACE_MS, IDLE_MS, SILENCE_MS } from "../time-limits.ts";
 import { Backoff } from "./backoff.ts";
 import { Candidates } from "./candidates.ts";
 import { raceSilence, tryWrite } from "./trials.ts";
-import { WaitingCommands } from "./waiting-commands.ts";
+import { type WaitingCommand, WaitingCommands } from "./waiting-commands.ts";
 
 /** The least time from the start of a failed attempt to connect to the next one. */
 const RETRY_MS = 100;
@@ -30,7 +30,7 @@ export interface CloseOptions {
  * one, and replace one that is silent or leads to an old primary. The client's reconnect delay plays no part.
  */
 export class LockConnection {
-  readonly waiting: WaitingCommands = new WaitingCommands();
+  readonly #waiting = new WaitingCommands();
   readonly #client: UserClient;
   readonly #onReplacement: () => void;
   readonly #candidates: Candidates;
@@ -50,9 +50,9 @@ export class LockConnection {
     this.#client = client;
     this.#onReplacement = onReplacement;
     this.#candidates = new Candidates(client, {
-      takesAnyConnection: () => !this.#current?.isReady || !this.waiting.isEmpty,
+      takesAnyConnection: () => !this.#current?.isReady || !this.#waiting.isEmpty,
       onOverdue: () => {
-        if (!this.waiting.isEmpty || this.#isSilent(performance.now())) this.#connectIfDue();
+        if (!this.#waiting.isEmpty || this.#isSilent(performance.now())) this.#connectIfDue();
       },
       onSuccess: (candidate) => this.#adopt(candidate),
       onFailure: (candidate) => this.#noteFailure(candidate),
@@ -74,9 +74,14 @@ export class LockConnection {
     return this.#search;
   }
 
+  /** How many commands wait for a connection, and since when. */
+  get backlog(): Pick<WaitingCommands, "count" | "oldestSinceMs"> {
+    return this.#waiting;
+  }
+
   /** Why commands are waiting, if they are. */
   get notReady(): string | undefined {
-    if (this.waiting.isEmpty) return this.#current?.driver.notReady;
+    if (this.#waiting.isEmpty) return this.#current?.driver.notReady;
     if (this.#current?.isReady) return "checking an idle connection";
     return describeAttempt(this.#failureCause);
   }
@@ -100,10 +105,14 @@ export class LockConnection {
       if (drains) connection?.drain();
       else connection?.close(cause);
     }
-    this.waiting.dispatchAll();
+    this.#waiting.dispatchAll();
   }
 
-  /** Call it before each command. Opens, checks or replaces the connection if necessary, and says what the command does. */
+  /**
+   * Call it before each command. Opens, checks or replaces the connection if necessary.
+   *
+   * @returns "wait" if the command has to be passed to `enqueue`, or "dispatch" if it can be sent or rejected at once.
+   */
   prepare(key: string, nowMs: number): "dispatch" | "wait" {
     const current = this.#current;
     const wasIdle = nowMs - this.#usedMs > IDLE_MS;
@@ -111,15 +120,20 @@ export class LockConnection {
     if (!this.#client.isOpen) return "dispatch";
     if (!current?.isReady) {
       this.#connectIfDue();
-      return this.#candidates.isEmpty && this.waiting.isEmpty ? "dispatch" : "wait";
+      return this.#candidates.isEmpty && this.#waiting.isEmpty ? "dispatch" : "wait";
     }
-    if (!this.waiting.isEmpty) return "wait";
+    if (!this.#waiting.isEmpty) return "wait";
     if (wasIdle) {
       this.#checkIdle(current, key);
       return "wait";
     }
     if (this.#isSilent(nowMs)) this.#connectIfDue();
     return "dispatch";
+  }
+
+  /** Keeps a command until there is a connection for it, or the attempt to connect has failed. */
+  enqueue(command: WaitingCommand): void {
+    this.#waiting.add(command);
   }
 
   /** Gives up a connection whose server has become a replica, as after the failover of a managed service. */
@@ -157,14 +171,14 @@ export class LockConnection {
     await idle.probe(key);
     cancelRace();
     if (idle !== this.#current) return;
-    if (idle.isReady) this.waiting.dispatchAll();
+    if (idle.isReady) this.#waiting.dispatchAll();
     else this.#connectForWaiting();
   }
 
   /** Tries to connect for the waiting commands. Without an attempt in progress, they have nothing to wait for. */
   #connectForWaiting(): void {
     this.#connectIfDue();
-    if (this.#candidates.isEmpty) this.waiting.dispatchAll();
+    if (this.#candidates.isEmpty) this.#waiting.dispatchAll();
   }
 
   #connectIfDue(): void {
@@ -188,7 +202,7 @@ export class LockConnection {
     this.#current = candidate;
     this.#forgetFailure();
     this.#usedMs = performance.now();
-    this.waiting.dispatchAll();
+    this.#waiting.dispatchAll();
   }
 
   #noteFailure(candidate: OwnConnection): void {
@@ -197,8 +211,8 @@ export class LockConnection {
     // A slow handshake may still succeed, for example because it took the server's last free connection.
     if (this.#candidates.hasOlderThan(candidate)) return;
     // Later commands get another attempt: the server may be back, or the process was frozen during this one.
-    this.waiting.dispatchOlderThan(candidate.startedMs + RETRY_MS);
-    if (!this.waiting.isEmpty) this.#connectForWaiting();
+    this.#waiting.dispatchOlderThan(candidate.startedMs + RETRY_MS);
+    if (!this.#waiting.isEmpty) this.#connectForWaiting();
   }
 
   #forgetFailure(): void {

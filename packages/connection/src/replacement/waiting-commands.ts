@@ -1,4 +1,4 @@
-interface WaitingCommand {
+export interface WaitingCommand {
   readonly sinceMs: number;
   /** Writes the command, or rejects it if there is still no connection. */
   dispatch(): void;
