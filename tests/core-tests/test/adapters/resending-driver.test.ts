@@ -45,6 +45,17 @@ it("a driver whose client reconnects and resends fails, and is told the cure", a
 it("a driver whose client resends passes with ordered: false", () =>
   run(createNode({}, { ordered: false })));
 
+it("a pool with minReplicas fails, and is told the cure", async () => {
+  let count = 0;
+  const openPool = () => ({ send: async () => count++ % 2, close() {} });
+  const node = supervisedNode("cache", openPool, { minReplicas: 1 });
+  onTestFinished(() => node.close());
+  await expect(run(node)).rejects.toThrow(/^cache: a pool or a proxy .* a single connection/);
+});
+
+it("a right driver with minReplicas passes", () =>
+  run(createNode(NO_RECONNECTION, { minReplicas: 1 })));
+
 it("a right driver passes, and no other client loses its connection", async () => {
   const other = new Redis(server.port, server.host);
   onTestFinished(() => other.disconnect());

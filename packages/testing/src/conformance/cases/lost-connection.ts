@@ -1,7 +1,7 @@
 import type { Command, RedisNode } from "@redlatch/core";
 import type { ConformanceCase } from "../case.ts";
-import { expectText, PATIENCE_MS, sendAndRead, unaborted, within } from "../exchange.ts";
-import { expectSoon, expectThat } from "../expectation.ts";
+import { expectText, PATIENCE_MS, pause, sendAndRead, unaborted, within } from "../exchange.ts";
+import { expectThat } from "../expectation.ts";
 import { uniqueName } from "../names.ts";
 import { runAlone } from "../run-alone.ts";
 
@@ -13,9 +13,11 @@ export const lostConnectionCase: ConformanceCase = {
   async run(node) {
     if (!node.ordered || !replacesConnections(node)) return;
     await runAlone(node, async () => {
-      const id = await findConnectionId(node);
+      const ids = await findConnectionIds(node);
+      const [id] = ids;
+      if (ids.length > 1) expectNoMinReplicas(node, ids);
       // An adapter is no longer ordered if it has had to borrow the connection of the user's client.
-      if (id !== undefined && node.ordered) await expectNoResending(node, id);
+      else if (id !== undefined && node.ordered) await expectNoResending(node, id);
       // Also without an ID, because twemproxy refuses CLIENT by closing the connection.
       await expectRecovery(node);
     });
@@ -25,11 +27,19 @@ export const lostConnectionCase: ConformanceCase = {
 /** Only a node that opens its own connections has `notReady`. One of `defineNode` may stay closed for good. */
 const replacesConnections = (node: RedisNode): boolean => "notReady" in node;
 
-/** Returns undefined if CLIENT is refused, or if a proxy spreads the commands over several connections. */
-async function findConnectionId(node: RedisNode): Promise<string | undefined> {
+/** Returns the connections on which several commands arrive, or none if CLIENT is refused. */
+async function findConnectionIds(node: RedisNode): Promise<string[]> {
   const ask = () => sendAndRead(node, ["CLIENT", "ID"]).catch(() => "");
-  const [id, ...others] = await Promise.all([ask(), ask(), ask(), ask()]);
-  return /^\d+$/.test(id) && others.every((other) => other === id) ? id : undefined;
+  const ids = await Promise.all([ask(), ask(), ask(), ask()]);
+  return ids.every((id) => /^\d+$/.test(id)) ? [...new Set(ids)] : [];
+}
+
+/** Without minReplicas, several connections are no fault: a proxy may spread the commands of a right driver. */
+function expectNoMinReplicas(node: RedisNode, ids: readonly string[]): void {
+  expectThat(
+    !("minReplicas" in node && node.minReplicas),
+    `${node.name}: a pool or a proxy spreads its commands over the connections ${ids.join(", ")}, so minReplicas could count a lock that no replica has. Use a client with a single connection straight to the server, or remove minReplicas`,
+  );
 }
 
 /**
@@ -58,12 +68,17 @@ const trySend = (node: RedisNode, command: Command): Promise<string | undefined>
     .then((reply) => expectText(reply, node.name))
     .catch(() => undefined);
 
-function expectRecovery(node: RedisNode): Promise<void> {
-  const what = `${node.name}: answers after a lost connection. ${ON_CLOSE_ADVICE}`;
-  return expectSoon(what, PATIENCE_MS, () =>
-    sendAndRead(node, ["EXISTS", uniqueName()]).then(
-      () => true,
-      () => false,
-    ),
+async function expectRecovery(node: RedisNode): Promise<void> {
+  const deadlineMs = performance.now() + PATIENCE_MS;
+  while (performance.now() < deadlineMs) {
+    try {
+      await sendAndRead(node, ["EXISTS", uniqueName()]);
+      return;
+    } catch {
+      await pause(10);
+    }
+  }
+  throw new Error(
+    `${node.name} did not answer within ${PATIENCE_MS} ms after a lost connection. ${ON_CLOSE_ADVICE}`,
   );
 }
