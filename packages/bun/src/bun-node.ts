@@ -65,13 +65,16 @@ export function bunNode(url: string | undefined, options: BunNodeOptions = {}): 
   // Some proxies serve several servers under one address, and tell them apart by the name in the TLS handshake.
   const { serverName, servername }: BunTlsOptions = Object(tls);
   const address = `${server} ${serverName ?? servername ?? ""}`;
-  return Object.assign(supervisedNode(name, open, common), { address });
+  // Bun's client adds no prefix to keys, whatever options an untyped program passes.
+  const node = supervisedNode(name, open, { ...common, keyPrefix: undefined, colocate: undefined });
+  return Object.assign(node, { address });
 }
 
-/** Bun refuses an object in which no option is set. It takes an empty list for an option that is not set. */
+/** Bun refuses an object in which no option is set. An empty list counts as not set. */
 function resolveTls(tls: true | BunTlsOptions): true | BunTlsOptions {
   // Bun also reads inherited options, such as the getters of a class.
-  if (Object.getPrototypeOf(tls) !== Object.prototype) return tls;
+  const prototype = Object.getPrototypeOf(tls);
+  if (prototype !== null && prototype !== Object.prototype) return tls;
   const values = Object.values(tls).flat();
   return values.some((value) => value !== undefined && value !== null) ? tls : true;
 }

@@ -39,14 +39,22 @@ async function removeListeners(client: RedisClient): Promise<void> {
  * resolves before the server has accepted the database, so that a lock could be set in database 0.
  */
 async function greet(client: RedisClient, database: number): Promise<void> {
-  if (database !== 0) await client.send("SELECT", [`${database}`]);
-  // A server that is loading its data, or whose ACL forbids PING, has still accepted the connection.
-  else await client.ping().catch((error) => client.connected || Promise.reject(error));
+  if (database !== 0) {
+    await client.send("SELECT", [`${database}`]);
+    return;
+  }
+  try {
+    await client.ping();
+  } catch (error) {
+    // A server that is loading its data, or whose ACL forbids PING, has still accepted the connection.
+    if (!client.connected) throw error;
+  }
 }
 
 /** Bun has the same error for a server that is down, an unknown host, and a server that expects TLS. */
 function explainFailure(cause: unknown): unknown {
-  if (Object(cause).code !== "ERR_REDIS_CONNECTION_CLOSED") return cause;
+  const code = cause instanceof Error && "code" in cause ? cause.code : undefined;
+  if (code !== "ERR_REDIS_CONNECTION_CLOSED") return cause;
   return new Error(
     "the connection was refused or closed. Is the server running, and do both ends use TLS, or neither?",
     { cause },

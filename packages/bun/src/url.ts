@@ -22,8 +22,11 @@ export function readUrl(text: unknown): Target {
   }
   const { href, protocol, hostname, port, pathname, search, hash } = parse(addHostToSocket(text));
   if (search || hash) throw malformed("has a part after ? or #, which Bun would ignore");
-  if (UNIX.includes(protocol) && pathname.startsWith("/"))
+  if (UNIX.includes(protocol) && pathname.startsWith("/")) {
+    // A slash in the password begins the path, which becomes the node's name.
+    if (hostname && pathname.includes("@/")) throw malformed("seems to have a / in its password");
     return { href, server: pathname, database: 0 };
+  }
   if (!TCP.includes(protocol)) throw malformed("does not begin with redis:// or rediss://");
   if (!hostname) throw malformed("has no host");
   if (!/^(\/\d*)?$/.test(pathname)) throw malformed("has a database that is not a number");

@@ -286,6 +286,7 @@ it("a lost connection unsubscribes before it is closed, so that Bun 1.4.2 can en
 it.for([
   [{ ca: undefined }, true],
   [{ ca: [] }, true],
+  [Object.create(null), true],
   [{ rejectUnauthorized: false }, { rejectUnauthorized: false }],
 ] as const)("Bun gets the TLS options %o as %o", async ([tls, expected], context) => {
   const clients = stubBun(context);
@@ -294,6 +295,16 @@ it.for([
   node.close();
   expect(clients[0]!.options).toEqual({ autoReconnect: false, tls: expected });
 });
+
+it.for(["p@/secret", "12/secret"])(
+  "a socket's URL with the unencoded password %s is refused without showing it",
+  (password, context) => {
+    stubBun(context);
+    const create = () => bunNode(`redis+unix://me:${password}@/run/cache.sock`);
+    expect(create).toThrow("encodeURIComponent");
+    expect(create).not.toThrow("secret");
+  },
+);
 
 it("under Node, bunNode says that it needs Bun, and names the other adapters", () => {
   expect(() => bunNode("redis://cache.test")).toThrow(/not Bun: start .* with `bun`.* ioredisNode/);
