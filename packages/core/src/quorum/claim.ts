@@ -206,10 +206,14 @@ export class Claim implements ReleasedKeys {
    * an extension, because a repair would hide that it has lost data.
    */
   catchUp(index: number, onRepair: OnVote): void {
-    const ttlMs = Math.floor(this.keyStates.promisedMs);
+    const onVote: OnVote = (vote) => {
+      // A repair leaves the TTL of existing keys as it is.
+      if (vote.outcome === "granted" && vote.hadKeys) this.#extendOn(index);
+      onRepair(vote);
+    };
     if (this.#release) this.#release.catchUp(index, onRepair);
-    else if (this.keyStates.hasPromised(index)) this.#extendOn(index, ttlMs);
-    else this.repair(index, ttlMs, onRepair);
+    else if (this.keyStates.hasPromised(index)) this.#extendOn(index);
+    else this.repair(index, this.keyStates.promisedMs, onVote);
   }
 
   /** Releases the keys on every node that may have them. */
@@ -264,8 +268,10 @@ export class Claim implements ReleasedKeys {
     });
   }
 
-  /** Extends the keys on one node. The answer does not count as a vote. */
-  #extendOn(index: number, ttlMs: number): void {
+  /** Extends the keys on one node for the rest of the lease. The answer does not count as a vote. */
+  #extendOn(index: number): void {
+    const ttlMs = Math.floor(this.keyStates.promisedMs);
+    if (!this.#isHeld || ttlMs <= 0) return;
     const node = this.#node(index);
     const sentMs = this.keyStates.noteTtl(ttlMs);
     const call = this.#primitive.extend(node, this, ttlMs);

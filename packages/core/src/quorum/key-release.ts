@@ -1,5 +1,6 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings, voteTimeoutMs } from "../base/settings.ts";
+import { majorityAnswer } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
 import { CommandOptions } from "../nodes/command-options.ts";
 import { type NodeGroup, nameKeyOnNode } from "../nodes/node-group.ts";
@@ -56,8 +57,8 @@ export class KeyRelease {
   readonly #options: ReleaseOptions;
   /** Until when the keys stay, by the monotonic clock. 0 if they are deleted at once. */
   readonly #keepUntilMs: number;
-  /** Until when a node that was skipped may be sent a release that stores something. Its TTL counts from its arrival. */
-  readonly #storeUntilMs: number = 0;
+  /** Until when a skipped node gets what the release leaves on the others. Later, somebody may have removed that. */
+  readonly #catchUpUntilMs: number = 0;
   /** By node, while the release is repeated: ends the pause before the next one. */
   readonly #endPause: ((() => void) | undefined)[] = [];
   #onRepeated: (() => void) | undefined;
@@ -67,9 +68,11 @@ export class KeyRelease {
     this.#keys = keys;
     this.#options = options;
     this.#keepUntilMs = options.keepMs ? nodeGroup.clock.monotonicMs() + options.keepMs : 0;
-    if (keys.primitive.storesAtRelease && !options.isUndo)
-      this.#storeUntilMs =
-        nodeGroup.clock.monotonicMs() + roundTimeoutMs(nodeGroup.nodes, settings);
+    const lastsMs = keys.primitive.storesAtRelease ? Infinity : options.keepMs;
+    if (lastsMs && !options.isUndo) {
+      const limitMs = Math.min(lastsMs, roundTimeoutMs(nodeGroup.nodes, settings));
+      this.#catchUpUntilMs = nodeGroup.clock.monotonicMs() + limitMs;
+    }
     if (keys.primitive.ignoresToken) writeOptions.abort();
     this.broadcast = new Broadcast(
       nodeGroup,
@@ -90,15 +93,16 @@ export class KeyRelease {
 
   /** Whether the release leaves something on the nodes that a skipped one should get, too. */
   get canCatchUp(): boolean {
-    const untilMs = this.#storeUntilMs || this.#keepUntilMs;
-    return untilMs > this.#keys.nodeGroup.clock.monotonicMs();
+    return this.#catchUpUntilMs > this.#keys.nodeGroup.clock.monotonicMs();
   }
 
-  /** Sends a node that was skipped what the release has stored, or the keys that stay for `minHoldMs`. */
-  catchUp(index: number, onRepair: OnVote): void {
+  /** Sends a skipped node what a majority has accepted: the stored data, or the keys that stay for `minHoldMs`. */
+  async catchUp(index: number, onRepair: OnVote): Promise<void> {
     const { nodeGroup, primitive, writeOptions } = this.#keys;
     const node = nodeGroup.nodes[index] as RedisNode;
-    if (this.#storeUntilMs) {
+    const majority = await this.broadcast.until(majorityAnswer);
+    if (majority !== "yes" || !this.canCatchUp) return;
+    if (primitive.storesAtRelease) {
       requestVote(node, this.#keys.buildRelease(index, 0), writeOptions, () => {});
       return;
     }

@@ -7,8 +7,8 @@ import { type PendingRepair, PendingRepairs } from "../nodes/pending-repairs.ts"
 import { type OnVote, requestVote } from "../nodes/run-script.ts";
 import type { Primitive } from "./primitive.ts";
 
-/** A denied repair is sent again after each of these parts of the node's timeout. */
-const REPAIR_AGAIN_AFTER = [0.05, 0.25, 1];
+/** A denied repair is sent again after each of these parts of the node's timeout. A key that stays longer may be a holder's. */
+const REPAIR_AGAIN_AFTER = [0.05, 0.2];
 
 /** The claim whose rounds may skip a node. */
 interface SkippingClaim {

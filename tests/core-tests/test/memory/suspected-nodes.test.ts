@@ -1,6 +1,6 @@
-import { once, type Redlock } from "@redlatch/core";
+import { forget, once, type Redlock } from "@redlatch/core";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { first, late, lost, slowReply } from "./recording-node.ts";
+import { first, late, lost, mute, slowReply } from "./recording-node.ts";
 import { createSetup, heard, type TestSetup } from "./test-setup.ts";
 
 const LIMIT_MS = 50;
@@ -243,6 +243,30 @@ describe("a suspected node that has recovered", () => {
     await setup.clock.advance(10_000);
   });
 
+  it("gets no result of once that the majority has refused", async () => {
+    const { setup, redlock, node } = await recover();
+    const work = async () => {
+      node.fault = lost;
+      for (const { memory } of setup.nodes) memory.execute(["DEL", "lock:once:a"]);
+      await forget(setup.redlock({ nodeTimeoutMs: LIMIT_MS }), "a");
+      node.fault = undefined;
+      return "stale";
+    };
+    const error = await setup.failure(once(redlock, "a", { keepMs: 1_000 }, work));
+    await setup.clock.advance(100);
+    expect(error).toMatchObject({ code: "RESULT_NOT_STORED" });
+    expect(setup.keys().join()).not.toContain("stale");
+    await setup.clock.advance(2 * 86_400_000);
+  });
+
+  it("gets no keys for minHoldMs long after the release, when somebody may have removed the lock", async () => {
+    const { setup, redlock, node } = await recover();
+    node.fault = first(1, lost);
+    await setup.run(redlock.using("a", { minHoldMs: 5_000 }, () => {}));
+    await setup.clock.advance(6_000);
+    expect(node.sent.map(({ kind }) => kind)).toEqual(["look"]);
+  });
+
   it("gets no lock that has ended before its answer", async () => {
     const { setup, redlock, node } = await recover();
     node.fault = slowReply(setup.clock, 500);
@@ -253,13 +277,16 @@ describe("a suspected node that has recovered", () => {
     expect(node.sent.map(({ kind }) => kind)).toEqual(["look"]);
   });
 
-  it("gets the extension that has skipped it", async () => {
+  it.each([
+    { when: "before its last confirmed TTL ends", pauseMs: 100 },
+    { when: "after its last confirmed TTL", pauseMs: 15_000 },
+  ])("gets an extension that has skipped it $when", async ({ pauseMs }) => {
     const setup = createSetup(3);
     const redlock = setup.redlock({ nodeTimeoutMs: LIMIT_MS });
     const lease = await setup.run(redlock.acquire("a", { autoExtend: false }));
-    setup.node(0).fault = first(3, lost);
-    for (let timeouts = 0; timeouts < 3; timeouts++) await setup.run(lease.extend());
-    await setup.clock.advance(2 * LIMIT_MS);
+    setup.node(0).fault = first(3, mute);
+    for (let timeouts = 0; timeouts < 3; timeouts++) await setup.run(lease.extend(20_000));
+    await setup.clock.advance(pauseMs);
     await setup.run(lease.extend(60_000));
     await setup.clock.advance(55_000);
     expect(setup.keys()).toHaveLength(3);
