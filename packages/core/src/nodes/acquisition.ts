@@ -1,5 +1,6 @@
 import type { Acquisition } from "../base/redis-node.ts";
 import type { Clock } from "../runtime/clock.ts";
+import { shortLived } from "../runtime/short-lived.ts";
 
 /** Describes an acquisition that begins now, for the drivers that send its commands. */
 export function describeAcquisition(
@@ -8,5 +9,5 @@ export function describeAcquisition(
   startsWork: Acquisition["startsWork"],
 ): Acquisition {
   const untilMs = clock.monotonicMs() + timeoutMs;
-  return { startsWork, leftMs: () => untilMs - clock.monotonicMs() };
+  return shortLived({ startsWork, leftMs: () => untilMs - clock.monotonicMs() });
 }
