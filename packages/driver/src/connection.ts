@@ -115,7 +115,9 @@ export class GuardedConnection implements Connection {
     });
     const state = await this.#runningProbe;
     if (state === "lost") this.#noteEnd(error);
-    throw state === "unknown" ? markUnanswered(error) : error;
+    if (state !== "unknown") throw error;
+    // A driver may reject all later commands with the same object, so that must not carry the mark.
+    throw markUnanswered(new Error(error.message, { cause: error }));
   }
 
   /** A client may queue the PING while it is offline. The vote would then time out, and lose its cause. */
