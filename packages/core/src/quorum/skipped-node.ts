@@ -66,7 +66,7 @@ export class SkippedNode implements PendingRepair {
     this.repairWhenBack();
   }
 
-  /** Does nothing until the node was skipped and the claim is held, which can happen in either order. */
+  /** Does nothing until the node was skipped and the claim has something to send, which can happen in either order. */
   repairWhenBack(): void {
     if (!this.#isSkipped || !this.isUseful) return;
     this.#repairs.add(this);
