@@ -172,6 +172,9 @@ export class Redlock extends EventEmitter {
    * Runs `routine` under a lock: acquires it, extends it while the routine runs, and releases it in any case. Resolves
    * with the result of the routine. The signal aborts if the lock is lost.
    *
+   * The lock ends when the routine's promise settles. So read a stream, a response body or a generator inside the
+   * routine: if you return it, it is read without the lock.
+   *
    * @throws ExecutionError if the lock cannot be acquired, and what the routine throws.
    */
   using<Value>(
@@ -202,7 +205,10 @@ export class Redlock extends EventEmitter {
     const lock = await this.acquire(resources, duration, { ...settings, ...resolved });
     const renewal = new Renewal(lock, ttlMs, resolved, (held) => Lock.findHolding(held)?.lease);
     try {
-      return await routine(renewal.signal);
+      const value = await routine(renewal.signal);
+      const holding = Lock.findHolding(lock);
+      holding?.servers.nodeGroup.warnings.printIfGenerator(value, holding.keys);
+      return value;
     } finally {
       // The lock expires anyway, so this error must not replace the result.
       await renewal.release().catch(() => {});

@@ -8,6 +8,10 @@ import type { Lease } from "@redlatch/core";
 /** The core has this state for its own packages, and does not publish its type. */
 interface LeaseState {
   remainingMs(): number;
+  /** Older versions of the core do not have this warning. */
+  readonly nodeGroup?: {
+    readonly warnings?: { printIfGenerator?(value: unknown, resources: Iterable<string>): void };
+  };
   readonly notice: {
     readonly signal: AbortSignal;
     readonly isSignalWatched: boolean;
@@ -25,6 +29,11 @@ export function peekRemainingMs(lease: Lease): number {
 
 export function peekSignal(lease: Lease): AbortSignal {
   return getState(lease).notice.signal;
+}
+
+/** The core does not see the value of a call that only borrows a lease. */
+export function warnIfGenerator(lease: Lease, value: unknown, resources: Iterable<string>): void {
+  getState(lease).nodeGroup?.warnings?.printIfGenerator?.(value, resources);
 }
 
 /** Throws a LeaseLostError if a lease is not valid now. Only that error tells the program something. */

@@ -15,6 +15,7 @@ import {
   passOnWatching,
   peekRemainingMs,
   peekSignal,
+  warnIfGenerator,
 } from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
 import { anySignal, throwIfAborted } from "./signals.ts";
@@ -166,7 +167,9 @@ class Reentrant {
     for (const name of others) holds.set(name, new Hold(lease, scope));
     const context = new Map([...inherit(this.#contexts.getStore() ?? NO_HOLDS), ...holds]);
     try {
-      return await this.#contexts.run(context, work, lease);
+      const value = await this.#contexts.run(context, work, lease);
+      warnIfGenerator(lease, value, holds.keys());
+      return value;
     } finally {
       scope.end();
       await Hold.close([...holds.values()]);

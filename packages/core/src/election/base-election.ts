@@ -4,6 +4,7 @@ import type { Warnings } from "../nodes/warnings.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { formatValue } from "../runtime/format-value.ts";
+import { isGenerator } from "../runtime/is-generator.ts";
 import type { Random } from "../runtime/random.ts";
 import { type ActiveWaits, CancellableWait } from "../waiting/cancellable-wait.ts";
 import type {
@@ -224,7 +225,9 @@ export abstract class BaseElection {
     };
     try {
       // The caller may have aborted just now.
-      if (!ended.aborted) await work(leadership);
+      if (ended.aborted) return;
+      const value = await work(leadership);
+      this.#warnIfGenerator(value);
     } catch (error) {
       if (!isStop(error, ended)) throw error;
     } finally {
@@ -237,6 +240,15 @@ export abstract class BaseElection {
       this.#leaderTerm = undefined;
       await leaderTerm.leave();
     }
+  }
+
+  /** `run` discards the value of the work, so nobody would notice that a generator's body never starts. */
+  #warnIfGenerator(value: unknown): void {
+    if (!isGenerator(value)) return;
+    this.#environment.warnings.print(
+      "generator",
+      "the leader's work has returned a generator, which run() does not read. The term ends when the work returns: read the generator inside the work, for example with for await",
+    );
   }
 
   /** Warns on the console if the term has run out during the work, and no listener can know it. */

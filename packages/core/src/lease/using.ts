@@ -21,6 +21,7 @@ export async function useLease<Value, Fencing extends boolean>(
   let value: Value;
   try {
     value = await work(new Lease(leaseState));
+    leaseState.nodeGroup.warnings.printIfGenerator(value, leaseState.resources);
   } finally {
     removeListener?.();
     const leavesKeys = keepLostKeys && !leaseState.possibleMs() && notice.loss;

@@ -1,5 +1,7 @@
+import { quoteNames } from "../base/errors.ts";
 import type { FailedVote } from "../base/vote.ts";
 import { type Clock, systemClock } from "../runtime/clock.ts";
+import { isGenerator } from "../runtime/is-generator.ts";
 
 /** Prints what a program would otherwise never learn, once for each subject. */
 export class Warnings {
@@ -23,6 +25,15 @@ export class Warnings {
   printUnknown(method: string, unknown: object, known: string): void {
     const [name] = Object.keys(unknown);
     if (name) this.print(method, `${method}() ignores the option ${name}: it has only ${known}`);
+  }
+
+  /** Checks what work has returned. A generator's body runs only when it is read, which is after the release. */
+  printIfGenerator(value: unknown, resources: Iterable<string>): void {
+    if (!isGenerator(value)) return;
+    this.print(
+      "generator",
+      `the work for ${quoteNames([...resources])} has returned a generator. The lock ends when the work returns, so it does not protect the generator's body: read the generator inside the work, for example with for await`,
+    );
   }
 
   /** Adapters take over their driver's errors, so a program would otherwise wait for its lock without a word. */

@@ -26,6 +26,7 @@ export async function runWork<Value>(
   try {
     const proposed = await useLease(lease, async (held: Parameters<typeof work>[0]) => {
       returned = { value: await work(held) };
+      engine.nodeGroup.warnings.printIfGenerator(returned.value, lock.resources);
       lease.notice.throwIfSeen();
       const { payload, untilMs } = prepareResult(call, options, returned.value);
       proposal = { payload, untilMs, tokens: [lock.propose(lease, { payload, untilMs })] };
