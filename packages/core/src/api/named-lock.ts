@@ -92,12 +92,18 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
    * Runs `work` under the lock: acquires it, extends it while the work runs, and releases it in any case. Waits up to
    * `waitMs` for the lock. Resolves with the result of the work.
    *
+   * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
+   * inside the work: if you return it, it is read without the lock.
+   *
    * @throws everything that {@link Redlock.using} throws.
    */
   using<Value>(work: Work<Value, Fencing>): Promise<Value>;
   /**
    * Runs `work` under the lock: acquires it, extends it while the work runs, and releases it in any case. Waits up to
    * `waitMs` for the lock. Resolves with the result of the work.
+   *
+   * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
+   * inside the work: if you return it, it is read without the lock.
    *
    * @throws everything that {@link Redlock.using} throws.
    */
@@ -117,6 +123,9 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
   /**
    * Runs `work` under the lock if the lock is free, and skips it otherwise. Resolves with `{ ran: true, value }` or
    * `{ ran: false, remainingMs }`.
+   *
+   * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
+   * inside the work: if you return it, it is read without the lock.
    *
    * @throws everything that {@link Redlock.tryUsing} throws.
    */

@@ -51,8 +51,9 @@ interface State {
  * const redlock = new Redlock(nodes, { ttlMs: 10_000 });
  * const total = await redlock.using("invoice:42", { maxHoldMs: 30_000 }, async (lease) => {
  *   const response = await fetch("https://example.com/price", { signal: lease.signal });
+ *   const price = await response.json();
  *   lease.assertHeld();
- *   return response.json();
+ *   return price;
  * });
  * ```
  */
@@ -127,6 +128,9 @@ export class Redlock<Fencing extends boolean = boolean> {
    * Runs `work` under the lock: acquires it, extends it while the work runs, and releases it in any case. Waits up to
    * `waitMs` for the lock. Resolves with the result of the work, also if the lease was lost meanwhile (see `onLost`).
    *
+   * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
+   * inside the work: if you return it, it is read without the lock.
+   *
    * @throws everything that {@link Redlock.acquire} throws, and what the work throws.
    * @throws LeaseLostError (LEASE_LOST) with `onLost: "throw"`, if the lease was lost during the work.
    */
@@ -134,6 +138,9 @@ export class Redlock<Fencing extends boolean = boolean> {
   /**
    * Runs `work` under the lock: acquires it, extends it while the work runs, and releases it in any case. Waits up to
    * `waitMs` for the lock. Resolves with the result of the work, also if the lease was lost meanwhile (see `onLost`).
+   *
+   * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
+   * inside the work: if you return it, it is read without the lock.
    *
    * @throws everything that {@link Redlock.acquire} throws, and what the work throws.
    * @throws LeaseLostError (LEASE_LOST) with `onLost: "throw"`, if the lease was lost during the work.
@@ -157,6 +164,9 @@ export class Redlock<Fencing extends boolean = boolean> {
   /**
    * Runs `work` under the lock if the lock is free, and skips it otherwise. Resolves with `{ ran: true, value }` or
    * `{ ran: false, remainingMs }`.
+   *
+   * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
+   * inside the work: if you return it, it is read without the lock.
    *
    * @throws QuorumUnreachableError (QUORUM_UNREACHABLE) if fewer than a majority of the nodes answered: the lock may
    *   be free or held.

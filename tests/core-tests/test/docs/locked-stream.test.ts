@@ -1,0 +1,141 @@
+import { ReadableStream } from "node:stream/web";
+import type { Redlock, UsingOptions } from "@redlatch/core";
+import { beforeAll, beforeEach, expect, it, vi } from "vitest";
+import { createSetup, type TestSetup } from "../memory/test-setup.ts";
+import { runBlock } from "./run-block.ts";
+
+type Open = () => ReadableStream<number> | Promise<ReadableStream<number>>;
+
+interface Recipe {
+  streamUnderLock(
+    redlock: Redlock,
+    resource: string,
+    options: UsingOptions,
+    open: Open,
+  ): Promise<ReadableStream<number>>;
+}
+
+const TTL_MS = 3_000;
+
+let recipe: Recipe;
+let setup: TestSetup;
+const cancel = vi.fn();
+
+beforeAll(async () => {
+  recipe = await runBlock<Recipe>("docs/recipes.md", "locked-stream.ts");
+});
+
+beforeEach(() => {
+  setup = createSetup(1);
+  cancel.mockReset();
+});
+
+const sleep = (ms: number) => new Promise<void>((resolve) => setup.clock.after(ms, resolve));
+const openEndless = () =>
+  new ReadableStream<number>({ pull: (source) => source.enqueue(1), cancel });
+const openSilent = () => new ReadableStream<number>({ cancel });
+
+async function getReader(open: Open, options: UsingOptions = {}) {
+  const redlock = setup.redlock({ ttlMs: TTL_MS });
+  const stream = await setup.run(recipe.streamUnderLock(redlock, "a", options, open));
+  return stream.getReader();
+}
+
+async function isLockedAfter(ms: number): Promise<boolean> {
+  await setup.clock.advance(ms);
+  return setup.keys().length > 0;
+}
+
+it("the recipe for a stream extends the lock until a slow reader has all chunks", async () => {
+  const reader = await getReader(() => ReadableStream.from([1, 2, 3]));
+  for (const value of [1, 2, 3]) {
+    expect(await isLockedAfter(2 * TTL_MS)).toBe(true);
+    expect(await reader.read()).toEqual({ value, done: false });
+  }
+  expect(await isLockedAfter(100)).toBe(false);
+  expect(await reader.read()).toMatchObject({ done: true });
+});
+
+it.each([
+  ["before the first read", openEndless, 0],
+  ["after two reads", openEndless, 2],
+  ["while the source is silent", openSilent, 0],
+])("the recipe for a stream releases the lock if the reader leaves %s", async (_, open, reads) => {
+  const reader = await getReader(open);
+  for (let read = 0; read < reads; read++) await reader.read();
+  await reader.cancel();
+  expect(await isLockedAfter(100)).toBe(false);
+  expect(cancel).toHaveBeenCalledOnce();
+});
+
+it("the recipe for a stream holds the lock until a cancelled generator has cleaned up", async () => {
+  async function* rows() {
+    try {
+      for (;;) yield 1;
+    } finally {
+      await sleep(1_000);
+    }
+  }
+  const reader = await getReader(() => ReadableStream.from(rows()));
+  await reader.read();
+  await reader.cancel();
+  expect(await isLockedAfter(900)).toBe(true);
+  expect(await isLockedAfter(200)).toBe(false);
+});
+
+it("the recipe for a stream passes on the source's error, and releases the lock", async () => {
+  const error = new Error("the query has failed");
+  const reader = await getReader(() => new ReadableStream({ pull: () => Promise.reject(error) }));
+  await expect(reader.read()).rejects.toBe(error);
+  expect(await isLockedAfter(100)).toBe(false);
+});
+
+it("the recipe for a stream rejects and releases the lock if the source cannot be opened", async () => {
+  const error = new Error("no such table");
+  await expect(getReader(() => Promise.reject(error))).rejects.toBe(error);
+  expect(await isLockedAfter(100)).toBe(false);
+});
+
+it("the recipe for a stream does not open the source if the lock is refused", async () => {
+  setup.occupy([0]);
+  const open = vi.fn(openEndless);
+  await expect(getReader(open, { waitMs: 0 })).rejects.toMatchObject({ code: "RESOURCE_HELD" });
+  expect(open).not.toHaveBeenCalled();
+});
+
+it.each([
+  ["the reader pauses", openEndless],
+  ["the source is silent", openSilent],
+])("the recipe for a stream stops both sides if the lock is lost while %s", async (_, open) => {
+  const reader = await getReader(open);
+  setup.occupy([0]);
+  await setup.clock.advance(TTL_MS);
+  expect(cancel).toHaveBeenCalledOnce();
+  await expect(reader.read()).rejects.toMatchObject({ code: "LEASE_LOST" });
+});
+
+it("the recipe for a stream delivers nothing if the lock is lost while the source opens", async () => {
+  const reader = await getReader(async () => {
+    setup.occupy([0]);
+    await sleep(TTL_MS);
+    return openEndless();
+  });
+  await expect(reader.read()).rejects.toMatchObject({ code: "LEASE_LOST" });
+  expect(cancel).toHaveBeenCalledOnce();
+});
+
+it("the recipe for a stream releases the lock of an idle reader after maxHoldMs", async () => {
+  const reader = await getReader(openEndless, { maxHoldMs: 10_000 });
+  expect(await isLockedAfter(9_900)).toBe(true);
+  expect(await isLockedAfter(200)).toBe(false);
+  await expect(reader.read()).rejects.toMatchObject({ code: "HOLD_LIMIT" });
+});
+
+it("the recipe for a stream releases the lock of an idle reader when the request aborts", async () => {
+  const request = new AbortController();
+  await getReader(openEndless, { signal: request.signal });
+  expect(await isLockedAfter(100)).toBe(true);
+  request.abort();
+  expect(await isLockedAfter(100)).toBe(false);
+  expect(cancel).toHaveBeenCalledOnce();
+});
