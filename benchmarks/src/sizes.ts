@@ -42,7 +42,16 @@ export interface Sizes {
     readonly cycles: number;
   };
   readonly replicas: { readonly rounds: number; readonly sliceMs: number };
-  readonly scaleLeases: { readonly leases: readonly number[]; readonly holdMs: number };
+  readonly scaleLeases: {
+    readonly locks: number;
+    /** Over how many extension periods the locks are acquired. With one, their extensions come at an even rate. */
+    readonly spreadPeriods: number;
+    readonly warmUpPeriods: number;
+    /** How many extension periods are measured. Only a whole number counts all locks equally often. */
+    readonly periods: number;
+    /** Whether all trials run in one process, which saves time and spoils the figures. */
+    readonly sharesProcess: boolean;
+  };
   readonly elections: {
     readonly shards: readonly number[];
     readonly holdMs: number;
@@ -59,7 +68,13 @@ export const full: Sizes = {
   usage: { maxProcesses: 32, rounds: 5, warmUpMs: 700, sliceMs: 300 },
   safety: { nodes: [1, 3, 5], rounds: 7, cycles: 500 },
   replicas: { rounds: 7, sliceMs: 500 },
-  scaleLeases: { leases: [1, 100, 5_000, 20_000], holdMs: 20_000 },
+  scaleLeases: {
+    locks: 10_000,
+    spreadPeriods: 1,
+    warmUpPeriods: 0.5,
+    periods: 2,
+    sharesProcess: false,
+  },
   elections: { shards: [100, 1_000], holdMs: 15_000, settleMs: 3_000 },
 };
 
@@ -72,6 +87,12 @@ export const quick: Sizes = {
   usage: { maxProcesses: 1, rounds: 1, warmUpMs: 1, sliceMs: 5 },
   safety: { nodes: [1, 5], rounds: 1, cycles: 10 },
   replicas: { rounds: 1, sliceMs: 10 },
-  scaleLeases: { leases: [1, 100], holdMs: 50 },
+  scaleLeases: {
+    locks: 10,
+    spreadPeriods: 0.001,
+    warmUpPeriods: 0,
+    periods: 0.001,
+    sharesProcess: true,
+  },
   elections: { shards: [3], holdMs: 50, settleMs: 50 },
 };

@@ -10,6 +10,9 @@ export interface Terms {
   readonly pollMs?: number;
 }
 
+/** Shows whether the library has reported the loss of a lock. */
+export type LossSignal = Pick<AbortSignal, "aborted">;
+
 /** A subject with open connections. */
 export interface Locker {
   /**
@@ -17,6 +20,8 @@ export interface Locker {
    * limit.
    */
   acquire(key: string): Promise<Release>;
+  /** Holds the lock until the work ends. Only for libraries that extend it by themselves. */
+  using?(key: string, work: (signal: LossSignal) => Promise<void>): Promise<unknown>;
   /** Closes the connections, whatever they are waiting for. */
   close(): Promise<void> | void;
 }
@@ -29,6 +34,8 @@ export interface Subject {
   readonly kind: "redlatch" | "peer" | "raw";
   /** The most servers that it can use. */
   readonly maxNodes: number;
+  /** Returns the default time between two extensions. Only for libraries that extend a lock by themselves. */
+  extensionPeriodMs?(ttlMs: number): number;
   /** Opens its own connections to the servers. Resolves when all of them are open. */
   open(urls: readonly string[], terms: Terms): Promise<Locker>;
 }

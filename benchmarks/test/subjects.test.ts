@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { NO_ANSWER, within } from "../src/measure/limit.ts";
-import { subjects } from "../src/subjects/index.ts";
+import type { LossSignal } from "../src/subject.ts";
+import { libraries, subjects } from "../src/subjects/index.ts";
 
 const HELD_MS = 150;
 /** A machine that is busy lets a process stand still for seconds. */
@@ -52,6 +53,29 @@ describe.concurrent.each(subjects)("$name", (subject) => {
     }
   });
 });
+
+it.concurrent.for(libraries.filter(({ extensionPeriodMs }) => extensionPeriodMs))(
+  "$name shows the benchmark that a held lock was lost",
+  async (subject, { expect }) => {
+    await using own = await startServers(1);
+    // With a shorter TTL, redlock-universal extends without a pause.
+    const locker = await subject.open(
+      own.servers.map(({ url }) => url),
+      { ttlMs: 1_500, waitMs: 1_000 },
+    );
+    try {
+      const signal = await new Promise<LossSignal>((resolve, reject) => {
+        // The work never ends.
+        locker.using?.("held", (signal) => new Promise(() => resolve(signal))).catch(reject);
+      });
+      expect(signal.aborted).toBe(false);
+      await own.servers[0]?.flush();
+      await expect.poll(() => signal.aborted, { timeout: LIMIT_MS }).toBe(true);
+    } finally {
+      await locker.close();
+    }
+  },
+);
 
 it("the names of other libraries contain the versions that are installed", () => {
   const manifest = readFileSync(new URL("../package.json", import.meta.url), "utf8");

@@ -3,15 +3,15 @@ import { sum } from "./statistics.ts";
 
 /** Commands of the measurement itself. */
 const OWN = ["config|resetstat", "info"];
-/** Commands that Redlatch's scripts call inside the server, and that are not sent over the network. */
-const INNER = ["get", "pttl", "set", "del", "pexpire", "publish", "time"];
+/** Commands that the libraries' scripts call inside the server, and that are not sent over the network. */
+const INNER = ["get", "pttl", "set", "del", "pexpire", "publish", "time", "select"];
 
 /** Sets the counters to zero. */
 export async function resetTraffic(servers: readonly RealServer[]): Promise<void> {
   await Promise.all(servers.map((server) => patiently(server, "CONFIG", "RESETSTAT")));
 }
 
-/** Counts the commands that the servers have received from Redlatch since the reset. */
+/** Counts the commands that the servers have received since the reset. */
 export async function countCommands(servers: readonly RealServer[]): Promise<number> {
   const infos = await Promise.all(servers.map((server) => patiently(server, "INFO", "all")));
   return sum(infos.map((info) => countCommandsIn(String(info))));

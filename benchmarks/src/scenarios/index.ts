@@ -10,7 +10,14 @@ import { scaleLeases } from "./scale-leases.ts";
 import { usage } from "./usage.ts";
 
 /** The scenarios of docs/comparison.md. They run by default. */
-export const pageScenarios: readonly Scenario[] = [contention, handOver, faults, usage, bundle];
+export const pageScenarios: readonly Scenario[] = [
+  contention,
+  handOver,
+  faults,
+  usage,
+  scaleLeases,
+  bundle,
+];
 
 /** What features of Redlatch cost. These run only if `--only` names them. */
-export const otherScenarios: readonly Scenario[] = [safety, replicas, elections, scaleLeases];
+export const otherScenarios: readonly Scenario[] = [safety, replicas, elections];

@@ -1,142 +1,100 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Lease, Redlock } from "@redlatch/core";
-import { ioredisNode } from "@redlatch/ioredis";
-import { type RealServer, startServers } from "@redlatch/test-servers";
+import { startServers } from "@redlatch/test-servers";
+import type { HoldingCost } from "../measure/held-locks.ts";
 import { sum } from "../measure/statistics.ts";
 import { countCommands, resetTraffic } from "../measure/wire-meter.ts";
-import { counted, figure } from "../report/figures.ts";
-import type { Scenario } from "../scenario.ts";
-import { connectIoredis } from "../subjects/connections.ts";
+import { counted, figure, percent, rounded } from "../report/figures.ts";
+import type { Bench, Scenario } from "../scenario.ts";
+import { libraries } from "../subjects/index.ts";
+import { startCrew, type Worker } from "../workers/worker-pool.ts";
 
-const NODES = 5;
+const SERVERS = 1;
 const TTL_MS = 10_000;
-const AT_ONCE = 64;
+const LONG_TTL_MS = 30_000;
 
-interface Holding {
-  readonly leases: number;
-  readonly lost: number;
-  readonly commandsPerSecond: number;
-  /** As a share of one core. */
-  readonly cpuShare: number;
-  /** By how much a timer of this process was late at most. */
-  readonly longestStallMs: number;
-  readonly leastRemainingMs: number;
+interface Row {
+  readonly subject: string;
+  readonly ttlMs: number;
+  /** The time from one extension of a lock to the next. */
+  readonly periodMs: number;
 }
+
+interface Result extends Row, HoldingCost {
+  readonly commandsPerSecond: number;
+}
+
+const ROWS: readonly Row[] = libraries.flatMap(({ name, kind, extensionPeriodMs }) => {
+  if (!extensionPeriodMs) return [];
+  const ttlsMs = kind === "redlatch" ? [TTL_MS, LONG_TTL_MS] : [TTL_MS];
+  return ttlsMs.map((ttlMs) => ({ subject: name, ttlMs, periodMs: extensionPeriodMs(ttlMs) }));
+});
 
 export const scaleLeases: Scenario = {
   name: "scale-leases",
-  title: "Leases held and extended by one process",
-  secondsFor: ({ scaleLeases: { leases, holdMs } }) =>
-    1 + leases.length * (holdMs / 1_000) + sum(leases) * 0.0005,
-  async run({ sizes, say }) {
-    const { leases: counts, holdMs } = sizes.scaleLeases;
-    await using pool = await startServers(NODES);
-    const holdings: Holding[] = [];
-    for (const count of counts) {
-      say(counted(count, "lease"));
-      await Promise.all(pool.servers.map((server) => server.flush()));
-      holdings.push(await hold(pool.servers, count, holdMs));
-    }
+  title: "Locks held and extended by one process",
+  secondsFor: ({ scaleLeases: { spreadPeriods, warmUpPeriods, periods } }) =>
+    2 +
+    ((spreadPeriods + warmUpPeriods + periods) * sum(ROWS.map(({ periodMs }) => periodMs))) / 1_000,
+  async run(bench) {
+    const { locks, periods, sharesProcess } = bench.sizes.scaleLeases;
+    await using shared = sharesProcess ? await startCrew(1) : undefined;
+    const run = async (row: Row): Promise<Result> => {
+      if (shared) return measure(bench, shared.workerFor(0), row);
+      await using own = await startCrew(1);
+      return await measure(bench, own.workerFor(0), row);
+    };
+    const byRow = await bench.trials.runRounds({ items: ROWS, rounds: 1, run });
+    const results = [...byRow.values()].flat();
     return {
-      notes: [
-        `Redlatch on ioredis, ${NODES} nodes, TTL ${TTL_MS / 1_000} s, extended ` +
-          `automatically, held for ${holdMs / 1_000} s. Lost are leases that missed their ` +
-          "deadline. The least time left of any lease was read every half second. " +
-          "The longest stall is by how much a timer of this " +
-          "process was late at most.",
-      ],
       tables: [
         {
-          title: "Held leases",
+          title: `${counted(locks, "held lock")}, ${counted(SERVERS, "server")}`,
           columns: [
-            "leases",
-            "lost",
-            "commands/s",
-            "commands/s per lease",
-            "client CPU, of one core",
-            "least time left ms",
-            "longest stall ms",
+            "library",
+            "TTL, s",
+            "extends after, s",
+            "heap, MB",
+            "share of a core",
+            "commands per second",
+            "lost locks",
           ],
-          rows: holdings.map((of) => [
-            figure(of.leases),
-            String(of.lost),
-            figure(of.commandsPerSecond),
-            figure(of.commandsPerSecond / of.leases),
-            `${(of.cpuShare * 100).toFixed(0)} %`,
-            figure(of.leastRemainingMs),
-            figure(of.longestStallMs),
+          rows: results.map((result) => [
+            result.subject,
+            figure(result.ttlMs / 1_000),
+            (result.periodMs / 1_000).toFixed(1),
+            (result.heapBytes / 1e6).toFixed(0),
+            percent(result.cpuShare),
+            rounded(result.commandsPerSecond),
+            figure(result.lost),
           ]),
         },
       ],
+      notes: [
+        "Each row is one trial in a new process, on loopback. The process holds the locks with " +
+          "`using` or with redis-semaphore's `RedlockMutex`, and the library extends them at its default interval. " +
+          "The acquisitions are spread evenly over one such interval. " +
+          `After a warm-up, the process's CPU time and commands are counted for ${counted(periods, "whole interval")}. ` +
+          "The heap is what the locks have added to it, after a garbage collection. A lock counts as lost if its " +
+          "library reports that.",
+      ],
+      trials: results,
     };
   },
 };
 
-async function hold(
-  servers: readonly RealServer[],
-  count: number,
-  holdMs: number,
-): Promise<Holding> {
-  const { clients, close } = await connectIoredis(servers.map(({ url }) => url));
-  const redlock = new Redlock(
-    clients.map((client) => ioredisNode(client)),
-    { ttlMs: TTL_MS, autoExtend: true },
-  );
-  let lost = 0;
-  const stopCounting = redlock.on("lost", () => {
-    lost++;
-  });
-  const leases = await acquireAll(redlock, count);
-  await resetTraffic(servers);
-  const cpu = process.cpuUsage();
-  const { longestStallMs, leastRemainingMs, elapsedMs } = await watch(leases, holdMs);
-  const { user, system } = process.cpuUsage(cpu);
-  const commands = await countCommands(servers);
-  stopCounting();
-  await releaseAll(leases);
-  await redlock.close();
-  close();
-  return {
-    leases: count,
-    lost,
-    commandsPerSecond: (commands / elapsedMs) * 1_000,
-    cpuShare: (user + system) / 1_000 / elapsedMs,
-    longestStallMs,
-    leastRemainingMs,
-  };
-}
-
-async function watch(leases: readonly Lease[], holdMs: number) {
-  const LOOK_EVERY_MS = 500;
-  const TICK_MS = 10;
-  let longestStallMs = 0;
-  let leastRemainingMs = Infinity;
-  const startMs = performance.now();
-  let nextLookMs = startMs;
-  for (let nowMs = startMs; nowMs < startMs + holdMs; ) {
-    await sleep(TICK_MS);
-    const thenMs = performance.now();
-    longestStallMs = Math.max(longestStallMs, thenMs - nowMs - TICK_MS);
-    nowMs = thenMs;
-    if (nowMs < nextLookMs) continue;
-    nextLookMs = nowMs + LOOK_EVERY_MS;
-    for (const lease of leases) leastRemainingMs = Math.min(leastRemainingMs, lease.remainingMs());
-  }
-  return { longestStallMs, leastRemainingMs, elapsedMs: performance.now() - startMs };
-}
-
-async function acquireAll(redlock: Redlock, count: number): Promise<readonly Lease[]> {
-  const leases: Lease[] = [];
-  let next = 0;
-  const lane = async (): Promise<void> => {
-    while (next < count) leases.push(await redlock.acquire(`lease:${next++}`));
-  };
-  await Promise.all(Array.from({ length: Math.min(AT_ONCE, count) }, lane));
-  return leases;
-}
-
-async function releaseAll(leases: readonly Lease[]): Promise<void> {
-  for (let index = 0; index < leases.length; index += AT_ONCE) {
-    await Promise.all(leases.slice(index, index + AT_ONCE).map((lease) => lease.release()));
-  }
+async function measure({ sizes, say }: Bench, worker: Worker, row: Row): Promise<Result> {
+  const { locks, spreadPeriods, warmUpPeriods, periods } = sizes.scaleLeases;
+  const { subject, ttlMs, periodMs } = row;
+  say(`${subject}, TTL ${ttlMs / 1_000} s`);
+  await using pool = await startServers(SERVERS);
+  const urls = pool.servers.map(({ url }) => url);
+  await worker.ask({ kind: "open", subject, urls, terms: { ttlMs } });
+  await worker.ask({ kind: "hold", subject, locks, spreadMs: spreadPeriods * periodMs });
+  await sleep(warmUpPeriods * periodMs);
+  await resetTraffic(pool.servers);
+  const durationMs = periods * periodMs;
+  const cost = await worker.ask({ kind: "watch", subject, durationMs });
+  const commands = await countCommands(pool.servers);
+  await worker.ask({ kind: "close", subject });
+  return { ...row, ...cost, commandsPerSecond: (commands / durationMs) * 1_000 };
 }

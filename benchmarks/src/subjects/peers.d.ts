@@ -9,6 +9,11 @@ declare module "redlock" {
   export default class Redlock {
     constructor(clients: readonly unknown[], settings: Settings);
     acquire(resources: string[], ttlMs: number): Promise<{ release(): Promise<unknown> }>;
+    using(
+      resources: string[],
+      ttlMs: number,
+      work: (signal: AbortSignal) => Promise<void>,
+    ): Promise<void>;
     on(event: "error", listener: () => void): unknown;
   }
 }

@@ -7,6 +7,7 @@ export const redisSemaphore: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
+  extensionPeriodMs: (ttlMs) => ttlMs * 0.8,
   open: (urls, terms) => openRedisSemaphore(RedlockMutex, urls, terms),
 };
 
@@ -29,6 +30,23 @@ export async function openRedisSemaphore(
       });
       await mutex.acquire();
       return () => mutex.release();
+    },
+    using: async (key, work) => {
+      const signal = { aborted: false };
+      const mutex = new Class(clients, key, {
+        lockTimeout: ttlMs,
+        acquireTimeout: waitMs,
+        retryInterval: pollMs,
+        onLockLost: () => {
+          signal.aborted = true;
+        },
+      });
+      await mutex.acquire();
+      try {
+        await work(signal);
+      } finally {
+        await mutex.release();
+      }
     },
     close,
   };

@@ -21,6 +21,7 @@ export function createRedlatchSubjects(name: string, load: () => Promise<Build>)
     driver,
     kind: "redlatch",
     maxNodes: Infinity,
+    extensionPeriodMs: (ttlMs) => ttlMs / 3,
     async open(urls, { ttlMs, waitMs = WAIT_MS }) {
       const build = await load();
       const { nodes, close } = await connectNodes(build, driver, urls);
@@ -66,6 +67,7 @@ export function toLocker(
       const lease = await redlock.acquire(key, createOptions?.());
       return () => lease.release();
     },
+    using: (key, work) => redlock.using(key, ({ signal }) => work(signal)),
     close: () => {
       redlock.close().catch(() => {});
       close();

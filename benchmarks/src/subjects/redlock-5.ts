@@ -8,6 +8,8 @@ export const redlock5: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
+  // It extends 500 ms before the expiry, from which it subtracts 1 % and 2 ms for drift.
+  extensionPeriodMs: (ttlMs) => ttlMs * 0.99 - 502,
   open: (urls, terms) => openRedlock5(Redlock, urls, terms),
 };
 
@@ -26,6 +28,7 @@ export async function openRedlock5(
       const lock = await redlock.acquire([key], terms.ttlMs);
       return () => lock.release();
     },
+    using: (key, work) => redlock.using([key], terms.ttlMs, work),
     close,
   };
 }

@@ -11,6 +11,7 @@ import { retryOptions } from "./retries.ts";
 const common = {
   kind: "peer",
   maxNodes: Infinity,
+  extensionPeriodMs: (ttlMs: number) => ttlMs * 0.8,
 } as const;
 
 export const redlockUniversal: Subject = {
@@ -43,18 +44,21 @@ export const redlockUniversalOnNodeRedis: Subject = {
 
 function locker(adapters: readonly RedisAdapter[], terms: Terms, close: () => void): Locker {
   const { count, delayMs } = retryOptions(terms, { delayMs: 100, count: 3 });
+  const createLock = (key: string) =>
+    createRedlock({
+      adapters,
+      key,
+      ttl: terms.ttlMs,
+      retryAttempts: count,
+      retryDelay: delayMs,
+    });
   return {
     acquire: async (key) => {
-      const lock = createRedlock({
-        adapters,
-        key,
-        ttl: terms.ttlMs,
-        retryAttempts: count,
-        retryDelay: delayMs,
-      });
+      const lock = createLock(key);
       const handle = await lock.acquire();
       return () => lock.release(handle);
     },
+    using: (key, work) => createLock(key).using(work),
     close,
   };
 }

@@ -8,6 +8,8 @@ export const sesamecareRedlock: Subject = {
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,
+  // It extends 500 ms before the expiry, from which it subtracts 1 % and 2 ms for drift.
+  extensionPeriodMs: (ttlMs) => ttlMs * 0.99 - 502,
   async open(urls, terms) {
     const { clients, close } = await connectIoredis(urls);
     const redlock = new Redlock(clients, redlockRetryOptions(terms));
@@ -18,6 +20,7 @@ export const sesamecareRedlock: Subject = {
         const lock = await redlock.acquire([key], terms.ttlMs);
         return () => lock.release();
       },
+      using: (key, work) => redlock.using([key], terms.ttlMs, work),
       close,
     };
   },

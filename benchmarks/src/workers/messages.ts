@@ -1,4 +1,5 @@
 import type { CycleSlice, CycleWish } from "../measure/cycles.ts";
+import type { HoldingCost, HoldWish } from "../measure/held-locks.ts";
 import type { WaiterSlice, WaiterWish } from "../measure/waiters.ts";
 import type { Terms } from "../subject.ts";
 
@@ -14,6 +15,8 @@ export type Order =
   | ({ readonly kind: "contend"; readonly subject: string } & WaiterWish)
   | { readonly kind: "acquire"; readonly subject: string; readonly key: string }
   | { readonly kind: "release"; readonly subject: string }
+  | ({ readonly kind: "hold"; readonly subject: string } & HoldWish)
+  | { readonly kind: "watch"; readonly subject: string; readonly durationMs: number }
   | { readonly kind: "close"; readonly subject: string };
 
 /** Times are milliseconds of the machine's monotonic clock, which is the same for all processes. */
@@ -25,6 +28,9 @@ export interface Answers {
   readonly acquire: { readonly atMs: number };
   /** When the release was called. */
   readonly release: { readonly atMs: number };
+  readonly hold: null;
+  /** What the locks of `hold` cost. */
+  readonly watch: HoldingCost;
   readonly close: null;
 }
 

@@ -32,7 +32,7 @@ export interface Crew extends AsyncDisposable {
 export async function startCrew(size: number): Promise<Crew> {
   const children = Array.from({ length: size }, () =>
     fork(WORKER, {
-      execArgv: [...KEEP_CODE, "--import", REGISTER],
+      execArgv: [...KEEP_CODE, "--expose-gc", "--import", REGISTER],
       env: { ...process.env, NODE_OPTIONS: "" },
     }),
   );

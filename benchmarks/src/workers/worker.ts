@@ -1,6 +1,7 @@
 // A process that acquires and releases locks on request.
 
 import { runCycles } from "../measure/cycles.ts";
+import { type HeldLocks, holdLocks } from "../measure/held-locks.ts";
 import { monotonicMs } from "../measure/monotonic.ts";
 import { runWaiters } from "../measure/waiters.ts";
 import type { Locker, Release } from "../subject.ts";
@@ -9,6 +10,7 @@ import { type AnswerMessage, type Order, type OrderMessage, READY } from "./mess
 
 const lockers = new Map<string, Locker>();
 const held = new Map<string, Release>();
+const extended = new Map<string, HeldLocks>();
 
 async function obey(order: Order): Promise<unknown> {
   const { subject } = order;
@@ -34,7 +36,13 @@ async function obey(order: Order): Promise<unknown> {
       await held.get(subject)?.();
       return { atMs };
     }
+    case "hold":
+      extended.set(subject, await holdLocks(locker, order));
+      return null;
+    case "watch":
+      return extended.get(subject)?.watch(order.durationMs);
     case "close":
+      extended.get(subject)?.end();
       lockers.delete(subject);
       await locker.close();
       return null;
