@@ -3,6 +3,7 @@ import { lineKey } from "../src/base/key-names.ts";
 import { resolveOptions } from "../src/base/settings.ts";
 import type { Vote } from "../src/base/vote.ts";
 import { recordKeys } from "../src/election/leader-record.ts";
+import { Limit } from "../src/primitives/permit/limit.ts";
 import { createPermit, permitResource } from "../src/primitives/permit/permit.ts";
 import { readerKeys, waitingKey } from "../src/primitives/reader/reader.ts";
 import {
@@ -56,7 +57,7 @@ it.each(["api", "{tenant:7}:api", "a{}b", "a{b", "{}a{b}", "ünïcode ☃"])(
   "all permits of a semaphore are in the hash slot of its channel: %j",
   (name) => {
     const settings = resolveOptions({});
-    const [channel] = createPermit(name, 3, settings).channels as [string];
+    const [channel] = createPermit(new Limit(name, 3), settings).channels as [string];
     for (const permit of [0, 1, 999]) {
       const key = settings.keyPrefix + permitResource(name, permit);
       expect(key.startsWith(channel)).toBe(true);

@@ -7,11 +7,9 @@ import type { Engine } from "./engine.ts";
 import { describeRefusal } from "./refusal.ts";
 import { startCall } from "./start-call.ts";
 import type { LookupPolicy, WaitPolicy } from "./wait-policy.ts";
+import type { Waiter } from "./waiter.ts";
 
-/**
- * Waits for its turn in this process, attempts, and pauses, until it has a lease or its time has passed. With a
- * {@link LookupPolicy}, resolves with undefined if the call turns out to need no lock.
- */
+/** Acquires a lock. With a {@link LookupPolicy}, resolves with undefined if the call turns out to need none. */
 export function acquire(
   engine: Engine,
   primitive: Primitive,
@@ -24,27 +22,25 @@ export function acquire(
   settings: Settings,
   policy?: WaitPolicy,
 ): Promise<LeaseState>;
-export async function acquire(
+export function acquire(
   engine: Engine,
   primitive: Primitive,
   settings: Settings,
   policy: Partial<LookupPolicy> = {},
 ): Promise<LeaseState | undefined> {
-  const waiter = startCall(engine, primitive, settings, policy);
+  return runCall(startCall(engine, primitive, settings, policy));
+}
+
+/** Waits for the call's turn in this process, attempts, and pauses, until it has a lease or its time has passed. */
+export async function runCall(waiter: Waiter): Promise<LeaseState | undefined> {
   const { call } = waiter;
-  const { turn, wait } = call;
-  if (policy.limit) {
-    policy.limit.add(turn);
-    turn.onMove = () => waiter.endPause();
-  }
+  const { engine, policy, turn, wait } = call;
   try {
     wait.throwIfStopped();
     turn.request();
     for (;;) {
-      if (!turn.tryBegin(wait)) await turn.waitToBegin(wait);
+      while (!turn.tryBegin(wait)) await turn.waitToBegin(wait);
       wait.throwIfStopped();
-      // The limit may have fallen since the turn began.
-      if (turn.isTooHeavy) continue;
       if (policy.needsNoLock?.()) {
         turn.giveUp();
         return undefined;
@@ -54,15 +50,10 @@ export async function acquire(
         const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs);
         return reportLease(call, lease, waiter.failedAttempts);
       }
-      waiter.followLimit();
       const attempting = attempt(call, waiter);
       turn.watchAttempt?.(attempting);
       const result = await attempting;
       if (result instanceof LeaseState) return reportLease(call, result, waiter.failedAttempts + 1);
-      if (result === "over limit") {
-        turn.stepBack();
-        continue;
-      }
       // Throws when the call is over.
       const needsPause = waiter.noteFailure(result);
       if (needsPause) await waiter.pause(result);
@@ -72,7 +63,6 @@ export async function acquire(
     reportRefusal(call, error);
     throw error;
   } finally {
-    turn.onMove = undefined;
     waiter.end();
     wait.end();
   }

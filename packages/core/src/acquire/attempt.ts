@@ -27,15 +27,14 @@ export interface AttemptPlan {
   wrapUndo(): WrapCall | undefined;
 }
 
-/** `over limit` means that the nodes have granted the permits, but the call's own limit has no room for them. */
-export type AttemptResult = LeaseState | FailedAttempt | "over limit";
+export type AttemptResult = LeaseState | FailedAttempt;
 
 /**
  * Attempts once to get the lock: the five steps of the algorithm in the Redis documentation ("Distributed Locks with
  * Redis").
  */
 export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptResult> {
-  const { engine, settings, policy, turn, wait } = call;
+  const { engine, settings, turn, wait } = call;
   const { nodeGroup, nodeList } = engine;
   const { owner, ttlMs, driftFactor, clock } = settings;
   const refusesMismatch = settings.onNodeListMismatch === "refuse";
@@ -69,24 +68,22 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptRes
     // 4. Check that some validity remains. The lease is created without an `await`, so that `close` cannot miss it.
     const now = readClocks(clock);
     const leftMs = remainingMs(deadline, now);
-    if (verdict === "won" && leftMs > 0) {
-      if (policy.limit?.admits(turn) === false) {
-        withdraw(claim, settings);
-        return "over limit";
-      }
+    const isValid = verdict === "won" && leftMs > 0;
+    if (isValid && turn.mayHold()) {
       claim.hold();
       const lock = shortLived({ token, owner, claim, deadline, heldSince: start });
       return new LeaseState(engine, turn, lock, leftMs);
     }
 
     // 5. Undo the attempt on all nodes that may have granted it.
-    const undo = claim.undo(round, plan.wrapUndo());
+    const undo = isValid ? withdraw(claim, settings) : claim.undo(round, plan.wrapUndo());
     return await explainFailure(call, plan.previous, {
       token,
       undo,
       round: storing ?? round,
       durationMs: elapsedMs(start, now),
       hasWonTooLate: verdict === "won",
+      hasLostTurn: isValid,
     });
   } catch (stopped) {
     withdraw(claim, settings);
@@ -95,8 +92,8 @@ export async function attempt(call: Call, plan: AttemptPlan): Promise<AttemptRes
 }
 
 /** Undoes an attempt that may have won. Its keys may have kept other clients from the lock, so these are told. */
-function withdraw(claim: Claim, settings: Settings): void {
-  claim.release({ isUndo: true, publishes: settings.wakeUp });
+function withdraw(claim: Claim, settings: Settings): Broadcast {
+  return claim.release({ isUndo: true, publishes: settings.wakeUp });
 }
 
 async function throwIfNodeListsDiffer({ engine, primitive, settings, wait }: Call): Promise<void> {

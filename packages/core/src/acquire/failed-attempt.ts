@@ -15,6 +15,8 @@ export interface FailedAttempt extends PreviousAttempt {
   readonly isAnswered: boolean;
   /** The reason, if a majority has granted too late. */
   readonly expired: Error | undefined;
+  /** Whether a majority has granted in time, but this process has no room for another holder any more. */
+  readonly hasLostTurn: boolean;
   /** Whether only keys of this Redlock's earlier attempts or leases were in the way. Then nobody holds the lock. */
   readonly isOwnKey: boolean;
   /** The client that most nodes named when they denied. */
@@ -28,10 +30,11 @@ export interface FailedAttempt extends PreviousAttempt {
 }
 
 /** An attempt that has just been undone. */
-interface UndoneAttempt extends Pick<FailedAttempt, "token" | "undo" | "durationMs"> {
+interface UndoneAttempt
+  extends Pick<FailedAttempt, "token" | "undo" | "durationMs" | "hasLostTurn"> {
   /** Its last round of votes. */
   readonly round: Broadcast;
-  /** Whether a majority has granted, but no validity was left. */
+  /** Whether a majority has granted, but the validity or the turn of the call was over. */
   readonly hasWonTooLate: boolean;
 }
 
@@ -39,7 +42,7 @@ interface UndoneAttempt extends Pick<FailedAttempt, "token" | "undo" | "duration
 export async function explainFailure(
   { engine, settings, wait }: Call,
   previous: FailedAttempt | undefined,
-  { token, undo, round, durationMs, hasWonTooLate }: UndoneAttempt,
+  { token, undo, round, durationMs, hasWonTooLate, hasLostTurn }: UndoneAttempt,
 ): Promise<FailedAttempt> {
   // Waits for more votes if they can change the reason, so that it does not depend on the order of the replies.
   const reason = hasWonTooLate ? "late" : await wait.untilDecided(round, lossReason);
@@ -50,6 +53,7 @@ export async function explainFailure(
     undo,
     votes,
     durationMs,
+    hasLostTurn,
     isAnswered: reason === "held",
     isInterrupted: reason === "unreachable" && lacksOnlyConnections(votes, nodes),
     expired: reason === "late" ? createLateError(durationMs, settings.ttlMs) : undefined,

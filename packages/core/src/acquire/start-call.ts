@@ -17,19 +17,39 @@ export function startCall(
   settings: Settings,
   policy: WaitPolicy,
 ): Waiter {
-  const { isTry, ignoresLine } = policy;
-  const hasLine = primitive.lines.length > 0 && !ignoresLine;
-  const waitsInLine = hasLine && !isTry && settings.waitMs > 0;
-  // A call that does not wait in the line still needs a place, so that its release wakes the next waiter.
-  const needsPlace = waitsInLine || (hasLine && settings.wakeUp);
-  const place = needsPlace ? new Place(engine.lines, primitive, settings) : undefined;
+  const place = createPlace(engine, primitive, settings, policy);
+  const turn = policy.isTry
+    ? new ImmediateTurn(engine, primitive, settings, place)
+    : (policy.turn ?? new Turn(engine, primitive, settings, place));
+  return createWaiter(engine, turn, policy, place);
+}
 
-  if (isTry) {
-    const turn = new ImmediateTurn(engine, primitive, settings, place);
+/** Creates the place of a call in the line on the nodes, if it needs one. */
+export function createPlace(
+  engine: Engine,
+  primitive: Primitive,
+  settings: Settings,
+  { isTry, ignoresLine }: WaitPolicy,
+): Place | undefined {
+  if (primitive.lines.length === 0 || ignoresLine) return undefined;
+  const waits = !isTry && settings.waitMs > 0;
+  // A call that does not wait in the line still needs a place, so that its release wakes the next waiter.
+  return waits || settings.wakeUp ? new Place(engine.lines, primitive, settings) : undefined;
+}
+
+export function createWaiter(
+  engine: Engine,
+  turn: Turn,
+  policy: WaitPolicy,
+  place: Place | undefined,
+): Waiter {
+  const { settings } = turn;
+  if (policy.isTry) {
     const waitMs = roundTimeoutMs(engine.nodeGroup.nodes, settings);
     return new TryWaiter(new Call(engine, turn, policy, waitMs), place);
   }
-  const turn = policy.turn ?? new Turn(engine, primitive, settings, place);
   const call = new Call(engine, turn, policy, settings.waitMs);
-  return waitsInLine && place ? new LineWaiter(call, place) : new BackoffWaiter(call, place);
+  return place && settings.waitMs > 0
+    ? new LineWaiter(call, place)
+    : new BackoffWaiter(call, place);
 }

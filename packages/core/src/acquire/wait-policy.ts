@@ -1,6 +1,5 @@
 import type { RedlockEvents } from "../base/events.ts";
 import type { Holder } from "../base/tally.ts";
-import type { Limit } from "../waiting/limit.ts";
 import type { Turn } from "../waiting/turn.ts";
 
 /** How a call waits. */
@@ -12,8 +11,6 @@ export interface WaitPolicy {
   readonly holderDelay?: HolderDelay;
   /** Its turn in the local queue, if that is not an ordinary one. A call with `isTry` has none. */
   readonly turn?: Turn;
-  /** The limit of its semaphore, which may change while it waits. */
-  readonly limit?: Limit;
   /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */
   readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
 }

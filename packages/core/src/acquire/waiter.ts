@@ -1,6 +1,6 @@
 import { decideVerdict } from "../base/tally.ts";
 import type { Broadcast } from "../quorum/broadcast.ts";
-import { getWeight, type Primitive, type WrapCall } from "../quorum/primitive.ts";
+import type { Primitive, WrapCall } from "../quorum/primitive.ts";
 import type { Place } from "../waiting/place.ts";
 import type { AttemptPlan } from "./attempt.ts";
 import type { Call } from "./call.ts";
@@ -19,13 +19,11 @@ export abstract class Waiter implements AttemptPlan {
   isPatient = false;
   readonly call: Call;
   readonly #place: Place | undefined;
-  /** The call's primitive at its last attempt. A new limit replaces it. */
-  #requested: Primitive;
   #hasLostConnections = false;
 
   constructor(call: Call, place: Place | undefined) {
     this.call = call;
-    this.primitive = this.#requested = call.primitive;
+    this.primitive = call.primitive;
     this.#place = place;
   }
 
@@ -38,12 +36,9 @@ export abstract class Waiter implements AttemptPlan {
     return this.#place?.undo.bind(this.#place);
   }
 
-  /** Chooses the permits of the next attempt anew if the limit has changed. */
-  followLimit(): void {
-    const { primitive, settings, policy } = this.call;
-    if (!policy.limit || primitive === this.#requested) return;
-    this.#requested = primitive;
-    this.primitive = policy.limit.createPrimitive(getWeight(primitive), settings);
+  /** Replaces what the next attempt asks for. */
+  askFor(primitive: Primitive): void {
+    this.primitive = primitive;
   }
 
   /** Learns from a failed attempt. Returns whether to pause before the next one, or throws if the call is over. */
@@ -51,12 +46,11 @@ export abstract class Waiter implements AttemptPlan {
     const { primitive, policy, turn, wait } = this.call;
     this.previous = failure;
     this.failedAttempts++;
-    // The votes say nothing about the permits and the line of a new limit.
-    const isOutdated = primitive !== this.#requested;
-    if (!isOutdated) turn.noteLine(failure.votes);
+    if (failure.hasLostTurn) return false;
+    turn.noteLine(failure.votes);
     this.#learnPatience(failure.abandoned);
     const isReconnecting = this.#noteLostConnections(failure);
-    const asksForOtherKeys = !isOutdated && this.#chooseNextKeys(failure);
+    const asksForOtherKeys = this.#chooseNextKeys(failure);
     if (asksForOtherKeys || isReconnecting || policy.needsNoLock?.()) return false;
 
     throwIfUnsupported(this.call, failure);
@@ -64,13 +58,13 @@ export abstract class Waiter implements AttemptPlan {
     const keepsTurn = turn.noteFailure(refusal, isConclusive(failure));
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);
     // A call that has lost its turn waits in the local queue instead.
-    return keepsTurn && !isOutdated;
+    return keepsTurn;
   }
 
   /** Waits until another attempt makes sense, or throws the refusal if there is to be none. */
   abstract pause(failure: FailedAttempt): Promise<void>;
 
-  /** Ends a long pause at once, because the limit has changed. */
+  /** Ends a long pause at once. */
   endPause(): void {}
 
   /** Ends the waiting, with or without a lease. */

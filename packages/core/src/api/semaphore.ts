@@ -1,10 +1,10 @@
-import { acquire } from "../acquire/acquire.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { MOST_PERMITS } from "../base/key-names.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { checkOption, type Rule } from "../base/validate.ts";
+import { Limit } from "../primitives/permit/limit.ts";
 import { createPermit, permitResource } from "../primitives/permit/permit.ts";
-import { Limit } from "../waiting/limit.ts";
+import { acquirePermits } from "../primitives/permit/permit-turn.ts";
 import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 import { type LockDefaults, type LockKind, NamedLock } from "./named-lock.ts";
@@ -25,8 +25,8 @@ const CHANGED_PERMITS: Rule = [
 /** The option that only the calls of a semaphore have. */
 export interface PermitOptions {
   /**
-   * How many permits the call takes, all at once: an integer from 1 to 1,000. Later calls wait behind it.
-   * Its commands grow with this number. Behind twemproxy it has to be 1.
+   * How many permits the call takes, all at once: an integer from 1 to 1,000. Later calls with the same limit wait
+   * behind it. Its commands grow with this number. Behind twemproxy it has to be 1.
    *
    * @defaultValue 1
    */
@@ -83,14 +83,11 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
    * @throws TypeError or RangeError for a wrong name or number.
    */
   constructor(redlock: Redlock<Fencing>, name: string, permits: number, defaults?: LockDefaults) {
-    const limit = new Limit(permits, (...args) => createPermit(name, ...args));
+    const limit = new Limit(name, permits);
     const withWeight =
       (weight: number): LockKind =>
       (engine, settings, policy) =>
-        acquire(engine, limit.createPrimitive(weight, settings), settings, {
-          ...policy,
-          limit,
-        });
+        acquirePermits(engine, limit, weight, settings, policy);
     super(redlock, name, withWeight(1), defaults, (given: UsingOptions & PermitOptions) => {
       if (!("weight" in Object(given))) return undefined;
       const { weight = 1, ...options } = given;
@@ -104,11 +101,15 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
   }
 
   /**
-   * Changes the limit of this object, also for its calls that wait. Holders keep their permits, and nobody joins them
-   * while they fill the new limit. A call that needs more permits than that waits for a larger one.
+   * Changes the limit of this object, also for its calls that wait. Holders keep their permits, and the object admits
+   * nobody while its own holders fill the new limit. A call that needs more permits than that waits for a larger one.
    *
-   * Other processes and objects keep their own limits. While these differ, the largest one bounds the holders. In a
-   * Cloudflare Worker each call counts as a process, and does not see the holders above a lowered limit.
+   * Other processes and objects keep their own limits. While these differ, the largest one bounds the holders. After
+   * all have lowered it, the total falls as the holders of the removed permits finish, and new calls can get the
+   * remaining permits meanwhile. In a Cloudflare Worker each call counts as a process.
+   *
+   * Each limit has its own line of waiters. If the limit changes much faster than jobs end, the light calls of other
+   * processes can starve a heavy one.
    *
    * `inspect` and `forceRelease` cover the largest limit that the object has had.
    *
@@ -124,7 +125,7 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
   /** Asks every node who holds the permits, and for how long. Changes nothing, and does not reject if nodes fail. */
   async inspect(): Promise<SemaphoreInspection> {
     const { engine, settings } = this.#redlock["~open"]();
-    const { lines } = this.#limit.createPrimitive(1, settings);
+    const { lines } = createPermit(this.#limit, settings);
     const permits = await Promise.all(
       this.#resources().map((resource, permit) =>
         inspect(engine, settings, resource, permit === 0 ? lines : []),

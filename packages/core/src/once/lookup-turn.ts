@@ -11,7 +11,7 @@ import { Turn } from "../waiting/turn.ts";
 import type { Patience } from "./patience.ts";
 
 const isAnswered = (result: AttemptResult): boolean =>
-  result instanceof LeaseState || result === "over limit" || result.isAnswered;
+  result instanceof LeaseState || result.isAnswered;
 
 /**
  * The turn of a call of `once`. The calls behind it want its result more than the lock, so it leaves the order of the

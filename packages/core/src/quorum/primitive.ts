@@ -37,7 +37,7 @@ export interface Sharing {
 
 /**
  * A kind of lock: its keys, its commands, and how its votes count. The engine does all else: waiting, counting, undoing,
- * extending and repairing. A primitive never changes.
+ * extending and repairing. Its keys never change, but the capacity, queue and line of a permit follow its semaphore.
  */
 export interface Primitive extends Sharing {
   /** What leases, events and errors name. */
@@ -77,8 +77,14 @@ export interface Primitive extends Sharing {
 
   /** If nodes choose among several keys: the lock on one `choice` of their votes, without the keys of `except`. */
   narrow?(choice: string, except?: string): Primitive;
-  /** What to ask for after an attempt has failed, and whether that continues the same attempt. */
-  retry?(votes: readonly Vote[]): { readonly primitive: Primitive; readonly isImmediate: boolean };
+  /** What to ask for after an attempt has failed, if the votes tell. */
+  retry?(votes: readonly Vote[]): Retry | undefined;
+}
+
+export interface Retry {
+  readonly primitive: Primitive;
+  /** Whether it continues the same attempt. */
+  readonly isImmediate: boolean;
 }
 
 export const getWeight = ({ weight = 1 }: Sharing): number => weight;

@@ -1,4 +1,4 @@
-import { getWeight, type Primitive } from "../quorum/primitive.ts";
+import { getWeight } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
 import { findHolder, findPredecessor, mayPass, type Queues } from "./precedence.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
@@ -22,12 +22,11 @@ export class LocalQueue {
   enter(entry: QueueEntry): void {
     const { queues } = entry.primitive;
     entry.number = this.#calls++;
-    if (entry.isTooHeavy) return;
     for (const name of queues) {
       const queue = this.#queue(name, entry);
-      if (queues.length === 1 && queue.waiting.size > 0) {
+      if (queues.length === 1 && queue.waitingCount > 0) {
         queue.arrival ??= {};
-        entry.arrival = queue.arrival;
+        entry.arrival ??= queue.arrival;
       }
       queue.addWaiting(entry);
     }
@@ -35,7 +34,7 @@ export class LocalQueue {
 
   /** What the calls in the queue of `entry` know of each other's attempts, if they share them. */
   getAttemptRecord(entry: QueueEntry): AttemptRecord | undefined {
-    if (!entry.primitive.sharesAttempts || entry.isTooHeavy) return undefined;
+    if (!entry.primitive.sharesAttempts) return undefined;
     const queue = this.#queue(entry.primitive.queues[0] as string, entry);
     queue.attempts ??= {};
     return queue.attempts;
@@ -51,12 +50,12 @@ export class LocalQueue {
 
   /** Whether a call wants this resource and does not hold it yet. */
   hasWaiters(name: string): boolean {
-    return (this.#queues.get(name)?.waiting.size ?? 0) > 0;
+    return (this.#queues.get(name)?.waitingCount ?? 0) > 0;
   }
 
   /** How many other calls wait in the longest of its queues. */
   countOthers({ primitive }: QueueEntry): number {
-    const lengths = primitive.queues.map((name) => this.#queues.get(name)?.waiting.size ?? 1);
+    const lengths = primitive.queues.map((name) => this.#queues.get(name)?.waitingCount ?? 1);
     return Math.max(1, ...lengths) - 1;
   }
 
@@ -137,30 +136,30 @@ export class LocalQueue {
     entry.onLeave?.();
   }
 
-  /**
-   * Moves a call or a holder to the queue of another primitive. A competitor stays one if there is room for it. Returns
-   * the function that admits calls to both queues: call it when all have moved.
-   */
-  move(entry: QueueEntry, primitive: Primitive, ticket: number | undefined): () => void {
-    const { lease, activeIn, isWaiting } = entry;
-    const before = entry.primitive.queues;
-    for (const name of before) this.#queues.get(name)?.deleteWaiting(entry);
-    for (const name of activeIn) this.#queue(name, entry).deactivate(entry);
-    entry.primitive = primitive;
-    entry.activeIn = [];
-    entry.arrival = entry.createRefusal = undefined;
+  /** Moves calls and holders from the queue `from` to the end of `to`, which their primitives name by now. */
+  move(entries: readonly QueueEntry[], from: string, to: string): void {
+    const queue = this.#queues.get(from);
+    if (!queue) return;
+    const active = entries.filter(({ activeIn }) => activeIn.length > 0);
+    for (const entry of entries) {
+      const hasWaited = queue.deleteWaiting(entry);
+      // A call keeps the ticket that has been drawn for it.
+      if (!entry.arrival?.ticket) entry.arrival = undefined;
+      if (hasWaited) this.enter(entry);
+    }
+    this.#reactivate(queue, active);
+    this.#admit(from);
+    this.#admit(to);
+    this.#deleteIfEmpty(from);
+  }
 
-    if (isWaiting) this.enter(entry);
-    if (ticket) entry.arrival = { ticket };
-    if (lease || (activeIn.length > 0 && !findPredecessor(this.#queues, entry)))
-      this.#activate(entry, primitive.queues);
-    if (lease) for (const name of primitive.queues) this.#queue(name, entry).noteHolder(entry);
-    return () => {
-      for (const name of [...before, ...primitive.queues]) {
-        this.#admit(name);
-        this.#deleteIfEmpty(name);
-      }
-    };
+  /** Changes the capacity of a queue. The calls that go on waiting for their turn cost nothing. */
+  resize(name: string, capacity: number): void {
+    const queue = this.#queues.get(name);
+    if (!queue) return;
+    queue.resize(capacity);
+    this.#reactivate(queue, queue.listCompetitors());
+    this.#admit(name);
   }
 
   /** Lets a competitor wait for its turn again. */
@@ -170,13 +169,13 @@ export class LocalQueue {
 
   /** Moves the latest call that has come before `entry` to the front of its queue, or else the latest of all. */
   moveNewestToFront(entry: QueueEntry): void {
-    const { waiting } = this.#queue(entry.primitive.queues[0] as string, entry);
-    const all = [...waiting];
+    const queue = this.#queue(entry.primitive.queues[0] as string, entry);
+    const all = [...queue.waiting];
     const first = all.findLast((other) => other.cameBefore(entry)) ?? all.at(-1);
     for (const other of all) {
       if (other === first) continue;
-      waiting.delete(other);
-      waiting.add(other);
+      queue.deleteWaiting(other);
+      queue.addWaiting(other);
     }
   }
 
@@ -208,6 +207,24 @@ export class LocalQueue {
     for (const name of before) this.#admit(name);
   }
 
+  /** Takes active calls out of `queue`, and gives them room anew: all holders, and then the competitors that fit. */
+  #reactivate(queue: ResourceQueue, entries: readonly QueueEntry[]): void {
+    for (const entry of entries) {
+      queue.deactivate(entry);
+      entry.activeIn = [];
+      entry.createRefusal = undefined;
+    }
+    for (const holder of entries.filter(({ lease }) => lease)) {
+      const { queues } = holder.primitive;
+      this.#activate(holder, queues);
+      for (const name of queues) this.#queue(name, holder).noteHolder(holder);
+    }
+    for (const competitor of entries.filter(({ lease }) => !lease)) {
+      const predecessor = findPredecessor(this.#queues, competitor);
+      if (!predecessor) this.#activate(competitor, competitor.primitive.queues);
+    }
+  }
+
   /** Admits the calls that have waited because of `entry`. */
   #unblock(entry: QueueEntry): void {
     if (!entry.hasBlocked) return;
@@ -220,9 +237,9 @@ export class LocalQueue {
     const queue = this.#queues.get(name);
     if (!queue) return;
     for (const next of queue.waiting) {
-      if (queue.isFull(1) || queue.competitors >= queue.waiting.size) return;
+      if (queue.isFull(1) || queue.competitors >= queue.waitingCount) return;
       if (next.onTurn && !findPredecessor(this.#queues, next)) this.#wake(next, succession);
-      if (getWeight(next.primitive) > 1 && next.isKeptWaiting) {
+      if (next.isNeverPassed && next.isKeptWaiting) {
         next.hasBlocked = true;
         return;
       }

@@ -14,7 +14,7 @@ import type { Visit } from "./visit.ts";
 export class Place {
   readonly #lines: Lines;
   readonly #settings: Settings;
-  #primitive: Primitive;
+  readonly #primitive: Primitive;
   /** The resource in whose line it stands. Until one was refused, it respects the lines of all. */
   #resource: number | undefined;
   /** The ticket and the id of the process, or "" without a ticket. */
@@ -36,9 +36,14 @@ export class Place {
     return this.#ticket !== "";
   }
 
+  /** 0 if it has no ticket, or has gone first. */
+  get ticketNumber(): number {
+    return Number(this.#ticket.slice(0, TICKET_WIDTH));
+  }
+
   /** Whether it has a ticket of its own, and has not gone first. */
   get hasWaited(): boolean {
-    return Number(this.#ticket.slice(0, TICKET_WIDTH)) > 0;
+    return this.ticketNumber > 0;
   }
 
   /** The channels on which the nodes call this waiter. There are several only if their clients have different prefixes. */
@@ -102,7 +107,7 @@ export class Place {
     const isOwnResourceFree = statuses.every((status) => status.taken !== this.#resource);
     if (ahead === 0 && taken !== undefined && isOwnResourceFree) {
       // It is first in this line, but another of its resources is held. It moves to the line of that one.
-      this.#leave();
+      this.leave();
       this.#resource = taken;
       return true;
     }
@@ -111,27 +116,8 @@ export class Place {
     return true;
   }
 
-  /** Goes over to the line of another primitive, without standing in it yet. Returns the ticket that it had, or 0. */
-  move(primitive: Primitive): number {
-    const ticket = Number(this.#ticket.slice(0, TICKET_WIDTH));
-    if (this.#isWaiting) this.#leave();
-    this.#ticket = "";
-    this.#primitive = primitive;
-    return ticket;
-  }
-
-  /** Ends the waiting. A winner's entries have gone with its grants, or go with its release. */
-  end(hasWon: boolean): void {
-    this.#isWaiting = false;
-    if (!hasWon) this.#leave();
-  }
-
-  #takeTicket(ticket: number, token: string): void {
-    const digits = String(ticket).padStart(TICKET_WIDTH, "0").slice(-TICKET_WIDTH);
-    this.#ticket = digits + this.#lines.identify(token);
-  }
-
-  #leave(): void {
+  /** Leaves the line, and gives up the ticket. */
+  leave(): void {
     if (!this.hasTicket) return;
     const { nodeGroup } = this.#lines;
     const call = { script: LINE_LEAVE, keys: [this.#primitive.key], args: ["", "0"] };
@@ -140,6 +126,17 @@ export class Place {
     );
     nodeGroup.background.track(broadcast.complete(), this.#settings.waitUntil);
     this.#ticket = "";
+  }
+
+  /** Ends the waiting. A winner's entries have gone with its grants, or go with its release. */
+  end(hasWon: boolean): void {
+    this.#isWaiting = false;
+    if (!hasWon) this.leave();
+  }
+
+  #takeTicket(ticket: number, token: string): void {
+    const digits = String(ticket).padStart(TICKET_WIDTH, "0").slice(-TICKET_WIDTH);
+    this.#ticket = digits + this.#lines.identify(token);
   }
 
   get #slackMs(): number {

@@ -82,18 +82,13 @@ export function findNextTask(
   return undefined;
 }
 
-/** The call that keeps `tryAcquire` from asking the nodes: a holder, a heavy call that waits, or itself if it is too heavy. */
-export function findObstacle(all: Queues, entry: QueueEntry): QueueEntry | undefined {
-  if (entry.isTooHeavy) return entry;
+/** Refuses `tryAcquire` before it asks the nodes: if it is too heavy, or if a holder or a heavy call is in its way. */
+export function throwIfObstructed(all: Queues, entry: QueueEntry): void {
+  if (entry.isTooHeavy) throw entry.createLocalRefusal(entry);
   const { queues } = entry.primitive;
   const holder = findHolder(all, queues, getWeight(entry.primitive));
-  return holder ?? all.get(queues[0] as string)?.findHeavyBefore(entry);
-}
-
-/** Whether the holders in this process leave room for a call. */
-export function fitsBesideHolders(all: Queues, { isTooHeavy, primitive }: QueueEntry): boolean {
-  const isHeld = (name: string): boolean => !!all.get(name)?.isHeld(getWeight(primitive));
-  return !isTooHeavy && !primitive.queues.some(isHeld);
+  const obstacle = holder ?? all.get(queues[0] as string)?.findHeavyBefore(entry);
+  if (obstacle) throw entry.createLocalRefusal(obstacle);
 }
 
 /** A holder in this process, if the holders leave no room for this weight in one of these queues. */

@@ -15,13 +15,13 @@ export type CreateRefusal = (resources: readonly string[]) => RedlockError;
 
 /** What the local queue knows of a call that waits for a lock, competes with other processes for it, or holds it. */
 export class QueueEntry {
+  readonly primitive: Primitive;
   readonly settings: Settings;
   /** Called when it leaves the queue for good. */
   onLeave: (() => void) | undefined;
 
   /* Only the queue writes the following fields. */
 
-  primitive: Primitive;
   /** Later calls have larger numbers. Undefined unless it has entered the queue, and not left it yet. */
   number: number | undefined;
   /** The queues in which it competes or holds. */
@@ -44,12 +44,7 @@ export class QueueEntry {
     this.settings = settings;
   }
 
-  /** Whether it has entered the queue, and has no lease yet. */
-  get isWaiting(): boolean {
-    return this.number !== undefined && this.lease === undefined;
-  }
-
-  /** Whether it would not fit even if nobody held the resource. It has no place among the waiting calls. */
+  /** Whether it would not fit even if nobody held the resource. Its queue skips it. */
   get isTooHeavy(): boolean {
     return getWeight(this.primitive) > this.primitive.capacity;
   }
@@ -57,6 +52,12 @@ export class QueueEntry {
   /** Whether a call without a lease waits for its turn, or has been refused. Otherwise it makes its first attempt. */
   get isKeptWaiting(): boolean {
     return this.activeIn.length === 0 || this.createRefusal !== undefined;
+  }
+
+  /** Whether all later calls have to wait while it does: it is heavy, or wants one resource for itself. */
+  get isNeverPassed(): boolean {
+    const { queues, hasSeveralHolders } = this.primitive;
+    return hasSeveralHolders ? getWeight(this.primitive) > 1 : queues.length === 1;
   }
 
   /** Whether this call has entered the queue before `other`, which may not have entered it at all. */

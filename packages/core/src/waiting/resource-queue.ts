@@ -1,15 +1,12 @@
 import { getWeight } from "../quorum/primitive.ts";
+import { HeavyCalls, mergeInOrder } from "./heavy-calls.ts";
 import type { Arrival, QueueEntry } from "./queue-entry.ts";
-import type { AttemptRecord } from "./shared-attempts.ts";
+import { type AttemptRecord, clearAttempts } from "./shared-attempts.ts";
 
 /** The calls of this process for one resource. Only `LocalQueue` changes it. */
 export class ResourceQueue {
-  /** How many holders of weight 1 there can be. */
-  readonly capacity: number;
   /** The calls that hold the resource or compete for it. */
   readonly active: QueueEntry[] = [];
-  /** The calls that do not hold it yet, in the order in which they came. */
-  readonly waiting: Set<QueueEntry> = new Set();
   /** How many of the active calls compete. */
   competitors = 0;
   /** How many may compete: only one after a refusal, and one more after each success. */
@@ -18,31 +15,59 @@ export class ResourceQueue {
   arrival: Arrival | undefined;
   /** Only for permits and read locks. */
   attempts: AttemptRecord | undefined;
-  /** The waiting calls with a weight above 1. */
-  #heavy: Set<QueueEntry> | undefined;
+  /** How many holders of weight 1 there can be. */
+  #capacity: number;
+  /** The waiting calls with a weight of 1, and the others. */
+  readonly #light = new Set<QueueEntry>();
+  #heavy: HeavyCalls | undefined;
   /** The weights of all active calls, and of the holders among them. */
   #activeWeight = 0;
   #heldWeight = 0;
 
   constructor(capacity: number) {
-    this.capacity = capacity;
+    this.#capacity = capacity;
   }
 
   get isEmpty(): boolean {
-    return this.active.length === 0 && this.waiting.size === 0;
+    return this.active.length === 0 && this.#light.size === 0 && !this.#heavy;
+  }
+
+  /** The calls that do not hold the resource yet, in the order in which they came. Heavy ones count only if they fit. */
+  get waiting(): Iterable<QueueEntry> {
+    if (!this.#heavy) return this.#light;
+    return mergeInOrder([this.#light, ...this.#heavy.listUpTo(this.#capacity)]);
+  }
+
+  get waitingCount(): number {
+    return this.#light.size + (this.#heavy?.countUpTo(this.#capacity) ?? 0);
   }
 
   addWaiting(entry: QueueEntry): void {
-    this.waiting.add(entry);
-    if (getWeight(entry.primitive) === 1) return;
-    this.#heavy ??= new Set();
+    if (getWeight(entry.primitive) === 1) {
+      this.#light.add(entry);
+      return;
+    }
+    this.#heavy ??= new HeavyCalls();
     this.#heavy.add(entry);
   }
 
   /** Returns whether the call has waited. */
   deleteWaiting(entry: QueueEntry): boolean {
-    this.#heavy?.delete(entry);
-    return this.waiting.delete(entry);
+    if (getWeight(entry.primitive) === 1) return this.#light.delete(entry);
+    const hasWaited = this.#heavy?.delete(entry) ?? false;
+    if (this.#heavy?.isEmpty) this.#heavy = undefined;
+    return hasWaited;
+  }
+
+  /** Changes the capacity, and forgets what attempts have found under the old one. */
+  resize(capacity: number): void {
+    this.#capacity = capacity;
+    this.maxCompetitors = Infinity;
+    if (this.attempts) clearAttempts(this.attempts);
+  }
+
+  listCompetitors(): readonly QueueEntry[] {
+    return this.active.filter(({ lease }) => !lease);
   }
 
   /** Adds a call to the active ones, as a competitor. */
@@ -68,7 +93,7 @@ export class ResourceQueue {
 
   /** Whether the active calls leave this much of the capacity. */
   hasRoom(weight: number): boolean {
-    return this.#activeWeight + weight <= this.capacity;
+    return this.#activeWeight + weight <= this.#capacity;
   }
 
   /** Whether no further call of this weight may compete. */
@@ -78,7 +103,7 @@ export class ResourceQueue {
 
   /** Whether calls of this process hold so much of the resource that this weight does not fit. */
   isHeld(weight: number): boolean {
-    return this.#heldWeight + weight > this.capacity;
+    return this.#heldWeight + weight > this.#capacity;
   }
 
   /**
@@ -101,7 +126,7 @@ export class ResourceQueue {
   /** The first heavy call that has come before `entry` and is kept waiting. Lighter calls could pass it forever. */
   findHeavyBefore(entry: QueueEntry): QueueEntry | undefined {
     if (!this.#heavy) return undefined;
-    for (const heavy of this.#heavy) {
+    for (const heavy of mergeInOrder(this.#heavy.listUpTo(this.#capacity))) {
       if (!heavy.cameBefore(entry)) break;
       if (heavy.isKeptWaiting) return heavy;
     }

@@ -22,6 +22,12 @@ export interface AttemptRecord {
   isBehindHeavyWaiter?: boolean;
 }
 
+export function clearAttempts(record: AttemptRecord): void {
+  record.refused = undefined;
+  record.last = undefined;
+  record.isBehindHeavyWaiter = false;
+}
+
 /**
  * One call for a permit or a read lock, as it shares attempts with the other calls in its queue. If its time ends there,
  * it accepts the refusal of an attempt that another call has just sent, instead of asking again.

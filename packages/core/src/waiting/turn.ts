@@ -4,13 +4,13 @@ import { remainingMs } from "../base/validity.ts";
 import type { Vote } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { Broadcast } from "../quorum/broadcast.ts";
-import { getWeight, type Primitive } from "../quorum/primitive.ts";
+import type { Primitive } from "../quorum/primitive.ts";
 import { readClocks } from "../runtime/clock.ts";
 import type { CancellableWait } from "./cancellable-wait.ts";
 import type { HeldLock, QueuedLease } from "./held-lock.ts";
 import type { LocalQueue } from "./local-queue.ts";
 import type { Place } from "./place.ts";
-import { findNextTask, findObstacle, fitsBesideHolders } from "./precedence.ts";
+import { findNextTask, throwIfObstructed } from "./precedence.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { SharedAttempts } from "./shared-attempts.ts";
 import {
@@ -39,8 +39,6 @@ export interface TurnHost {
  */
 export class Turn {
   readonly settings: Settings;
-  /** Called when the call has moved to another primitive. */
-  onMove: (() => void) | undefined;
   protected readonly queue: LocalQueue;
   protected readonly entry: QueueEntry;
   readonly #nodeGroup: NodeGroup;
@@ -62,16 +60,6 @@ export class Turn {
     return this.entry.primitive;
   }
 
-  /** Whether the holders in this process leave room for the call. */
-  get fitsBesideHolders(): boolean {
-    return fitsBesideHolders(this.queue.queues, this.entry);
-  }
-
-  /** Whether the call needs more permits than there are. */
-  get isTooHeavy(): boolean {
-    return this.entry.isTooHeavy;
-  }
-
   get hasLease(): boolean {
     return this.entry.lease !== undefined;
   }
@@ -84,29 +72,7 @@ export class Turn {
   /** Joins the local queue. */
   request(): void {
     this.queue.enter(this.entry);
-    this.#shareAttempts();
-  }
-
-  /** Calls `listener` when the call has given up, or its lease has ended. */
-  onEnd(listener: () => void): void {
-    this.entry.onLeave = listener;
-  }
-
-  /** Goes on in the queue and line of another primitive. Returns the function that admits calls: see `LocalQueue.move`. */
-  move(primitive: Primitive): () => void {
-    this.#detach();
-    // With their tickets, the calls of several processes keep their order in the new line.
-    const ticket = this.#place?.move(primitive) || this.entry.arrival?.ticket;
-    const admit = this.queue.move(this.entry, primitive, ticket);
-    if (this.entry.isWaiting) this.#shareAttempts();
-    this.onMove?.();
-    return admit;
-  }
-
-  /** Lets a call wait for its turn again that may not keep what it has won. */
-  stepBack(): void {
-    this.#shared?.end();
-    this.queue.stepBack(this.entry);
+    this.shareAttempts();
   }
 
   /** Begins the turn, unless another call of this process comes first. Returns whether the call may attempt. */
@@ -137,7 +103,7 @@ export class Turn {
       const sleepMs = Math.min(stepMs, wait.leftMs());
       const hasTurn = await wait.sleep(sleepMs, (wake) => queue.park(entry, wake, reserves));
       const isLast = wait.leftMs() === 0;
-      if (isLast && !hasTurn && this.#shared) await this.#throwIfRefused(this.#shared, wait);
+      if (isLast && !hasTurn && this.#shared) await this.throwIfRefused(this.#shared, wait);
       predecessor = this.#begin(isLast);
       if (predecessor && isLast) throw entry.createLocalRefusal(predecessor);
       reserves = !reserves;
@@ -184,10 +150,7 @@ export class Turn {
    * @param isConclusive - Whether the attempts of other calls would have failed, too.
    */
   noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
-    // The refusal of a heavy call says nothing about a lighter one.
-    const appliesToAll =
-      (isConclusive || this.isBehindHeavyWaiter) && getWeight(this.primitive) === 1;
-    this.#shared?.end(appliesToAll ? createRefusal : undefined);
+    this.#shared?.end(isConclusive ? createRefusal : undefined);
     return this.queue.fail(this.entry, createRefusal);
   }
 
@@ -203,13 +166,18 @@ export class Turn {
 
   /** Ends the turn of a call that has got no lease. */
   giveUp(): void {
-    this.#detach();
+    this.detach();
     this.queue.leave(this.entry);
   }
 
   /** Lets no other task continue after this one's lease. Call it before `hold`. */
   preventStreak(): void {
     this.#streak = NO_STREAK;
+  }
+
+  /** Whether the call may keep what the nodes have granted. */
+  mayHold(): boolean {
+    return true;
   }
 
   /** Notes that the call has a lease. */
@@ -265,16 +233,23 @@ export class Turn {
     return round;
   }
 
-  #shareAttempts(): void {
+  protected shareAttempts(): void {
     const record = this.queue.getAttemptRecord(this.entry);
     this.#shared = record && new SharedAttempts(record, this.#nodeGroup.clock);
   }
 
   /** Ends what ties the call to the others in its queue. The previous task may just have left it its keys. */
-  #detach(): void {
+  protected detach(): void {
     const succession = this.queue.takeSuccession(this.entry);
     if (succession?.reusesKeys) succession.lock.claim.release({ publishes: this.settings.wakeUp });
     this.#shared?.end();
+  }
+
+  /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */
+  protected async throwIfRefused(shared: SharedAttempts, wait: CancellableWait): Promise<void> {
+    this.queue.park(this.entry, undefined);
+    const refusal = await wait.race(shared.findRefusal());
+    if (refusal) throw refusal(this.primitive.resources);
   }
 
   /** Lets the call attempt, unless another one comes first. Returns that one. */
@@ -282,13 +257,6 @@ export class Turn {
     const predecessor = this.queue.begin(this.entry, isLast);
     if (!predecessor) this.#shared?.begin(isLast);
     return predecessor;
-  }
-
-  /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */
-  async #throwIfRefused(shared: SharedAttempts, wait: CancellableWait): Promise<void> {
-    this.queue.park(this.entry, undefined);
-    const refusal = await wait.race(shared.findRefusal());
-    if (refusal) throw refusal(this.primitive.resources);
   }
 
   #beginStreak(): Streak {
@@ -313,8 +281,7 @@ export class ImmediateTurn extends Turn {
   override request(): void {}
 
   override tryBegin(): boolean {
-    const obstacle = findObstacle(this.queue.queues, this.entry);
-    if (obstacle) throw this.entry.createLocalRefusal(obstacle);
+    throwIfObstructed(this.queue.queues, this.entry);
     return true;
   }
 }

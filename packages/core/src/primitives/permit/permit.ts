@@ -1,10 +1,12 @@
 import { permitBase, permitLine, permitName } from "../../base/key-names.ts";
+import type { RedisNode } from "../../base/redis-node.ts";
 import type { Settings } from "../../base/settings.ts";
 import { addToDenial, type GrantedVote, parseVote, type Vote } from "../../base/vote.ts";
 import { PERMIT_ACQUIRE, PERMIT_RELEASE } from "../../lua/scripts.generated.ts";
 import { isCrossSlot } from "../../nodes/run-script.ts";
+import type { ScriptCall } from "../../nodes/script.ts";
 import { callWithProposal } from "../../quorum/fencing-token.ts";
-import type { Primitive } from "../../quorum/primitive.ts";
+import type { Contents, Primitive, Retry } from "../../quorum/primitive.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
 import { drawSample, listAll, postponeTaken } from "./permit-order.ts";
 
@@ -15,10 +17,19 @@ export const permitResource = (name: string, permit: number): string =>
 const readPermit = (resource: string): number =>
   Number(resource.slice(resource.lastIndexOf("#") + 1));
 
+/** The limit of a semaphore object at this moment. */
+export interface CurrentLimit {
+  readonly name: string;
+  readonly permits: number;
+  /** How often it has changed. */
+  readonly version: number;
+  /** The name of the queue in which the calls of the object wait. */
+  readonly queues: readonly [string];
+}
+
 /** A semaphore, as one call sees it. */
 interface Permits {
-  readonly resources: readonly string[];
-  readonly capacity: number;
+  readonly limit: CurrentLimit;
   readonly weight: number;
   readonly settings: Settings;
 }
@@ -27,96 +38,153 @@ interface Permits {
  * As many of a semaphore's permits as `weight` says. Each is a lock of its own. A node grants the first free ones of those
  * that it is asked for, or none. An attempt wins if a majority grants the same ones.
  */
-export function createPermit(
-  name: string,
-  capacity: number,
-  settings: Settings,
-  weight = 1,
-): Primitive {
-  const sample = drawSample(capacity, weight, settings.random);
-  return anyOf({ resources: Object.freeze([name]), capacity, weight, settings }, sample);
+export function createPermit(limit: CurrentLimit, settings: Settings, weight = 1): Primitive {
+  const sample = drawSample(limit.permits, weight, settings.random);
+  return new PermitPrimitive({ limit, weight, settings }, sample);
 }
 
-/** Asks for the first free ones of the permits in `order`. */
-function anyOf(permits: Permits, order: readonly number[], isRetry = false): Primitive {
-  const { resources, capacity, weight, settings } = permits;
-  const [name] = resources as [string];
-  const base = settings.keyPrefix + permitBase(name);
-  const keys = order.map((permit) => permitName(base, permit));
-  const first = lockPermits(permits, order.slice(0, 1));
-  // Calls do not wait behind those of a semaphore with the same name and fewer permits.
-  const queues = [permitLine(base, capacity)];
-  return {
-    resources,
-    capacity,
-    weight,
-    hasSeveralHolders: capacity > 1,
-    sharesAttempts: true,
+/** Asks for the first free ones of the permits in `order`. Its getters follow the limit, so a change need not visit it. */
+class PermitPrimitive implements Primitive {
+  readonly resources: readonly string[];
+  readonly weight: number;
+  readonly sharesAttempts = true;
+  readonly label: string | undefined;
+  readonly key: string;
+  readonly channels: readonly string[];
+  protected readonly permits: Permits;
+  protected readonly order: readonly number[];
+  readonly #isRetry: boolean;
+  readonly #version: number;
+  readonly #base: string;
+  readonly #keys: readonly string[];
+  readonly #first: Primitive;
+
+  constructor(permits: Permits, order: readonly number[], { isRetry = false } = {}) {
+    const { limit, weight, settings } = permits;
+    this.permits = permits;
+    this.order = order;
+    this.#isRetry = isRetry;
+    this.#version = limit.version;
+    this.#base = settings.keyPrefix + permitBase(limit.name);
+    this.#keys = order.map((permit) => permitName(this.#base, permit));
+    this.#first = lockPermits(permits, order.slice(0, 1));
+    this.resources = Object.freeze([limit.name]);
+    this.weight = weight;
+    this.label = weight > 1 ? "a weight above 1" : undefined;
+    // Under a limit of 0 the order is empty, but the call may stand in a line later.
+    this.key = permitName(this.#base, order[0] ?? 0);
+    this.channels = [this.#base];
+  }
+
+  get capacity(): number {
+    return this.permits.limit.permits;
+  }
+
+  get hasSeveralHolders(): boolean {
+    return this.capacity > 1;
+  }
+
+  get queues(): readonly string[] {
+    return this.permits.limit.queues;
+  }
+
+  get lines(): readonly string[] {
+    return [permitLine(this.#base, this.capacity)];
+  }
+
+  mayFollow({ resources: held }: Primitive): boolean {
     // The limit may have fallen since the holder got its permits.
-    mayFollow: ({ resources: held }) =>
-      held.length === weight && held.every((resource) => readPermit(resource) < capacity),
-    label: weight > 1 ? "a weight above 1" : undefined,
-    key: first.key,
-    channels: [base],
-    queues,
-    lines: queues,
-    acquire(node, contents, ms) {
-      const call = callWithProposal(PERMIT_ACQUIRE, keys, node, contents, ms);
-      const args = weight > 1 ? [...call.args, "weight", String(weight)] : call.args;
-      return { ...call, args, parse: parsePermitVote };
-    },
-    repair: (...args) => first.repair(...args),
-    extend: (...args) => first.extend(...args),
-    read: (...args) => first.read(...args),
-    release: (_, { value }, ms) => ({ script: PERMIT_RELEASE, keys, args: [value, String(ms)] }),
-    narrow(choice, except) {
-      const excepted = new Set(except === undefined ? [] : readChoice(order, except));
-      const chosen = readChoice(order, choice).filter((permit) => !excepted.has(permit));
-      return lockPermits(permits, chosen);
-    },
-    retry(votes) {
-      const isSpread = votes.some((vote) => vote.outcome === "failed" && isCrossSlot(vote.cause));
-      // Permits on several servers cannot be taken together, so the engine refuses a heavier call by its `label`.
-      if (isSpread && weight === 1)
-        return { primitive: oneByOne(permits, order[0] as number, 1), isImmediate: true };
-      const grants = votes
-        .flatMap((vote) => (vote as GrantedVote).choice ?? [])
-        .map((choice) => readChoice(order, choice));
-      // The first node has granted each competitor other permits. If those fail, too, one of them is probably held.
-      const reordered = postponeTaken(order, isRetry ? grants : grants.slice(0, 1));
-      const isImmediate =
-        order.length < capacity && votes.some(({ outcome }) => outcome === "denied");
-      const next = isImmediate ? listAll(capacity, reordered.slice(0, weight)) : reordered;
-      return { primitive: anyOf(permits, next, true), isImmediate };
-    },
-  };
+    const isWithinLimit = held.every((resource) => readPermit(resource) < this.capacity);
+    return held.length === this.weight && isWithinLimit;
+  }
+
+  acquire(node: RedisNode, contents: Contents, ms: number): ScriptCall {
+    const call = callWithProposal(PERMIT_ACQUIRE, this.#keys, node, contents, ms);
+    const args = this.weight > 1 ? [...call.args, "weight", String(this.weight)] : call.args;
+    return { ...call, args, parse: parsePermitVote };
+  }
+
+  repair(node: RedisNode, contents: Contents, ms: number): ScriptCall {
+    return this.#first.repair(node, contents, ms);
+  }
+
+  extend(node: RedisNode, contents: Contents, ms: number): ScriptCall {
+    return this.#first.extend(node, contents, ms);
+  }
+
+  read(node: RedisNode, contents: Contents, ms: number): ScriptCall {
+    return this.#first.read(node, contents, ms);
+  }
+
+  release(_: RedisNode, { value }: Contents, ms: number): ScriptCall {
+    return { script: PERMIT_RELEASE, keys: this.#keys, args: [value, String(ms)] };
+  }
+
+  narrow(choice: string, except?: string): Primitive {
+    const excepted = new Set(except === undefined ? [] : readChoice(this.order, except));
+    const chosen = readChoice(this.order, choice).filter((permit) => !excepted.has(permit));
+    return lockPermits(this.permits, chosen);
+  }
+
+  retry(votes: readonly Vote[]): Retry | undefined {
+    if (this.isOutdated) return undefined;
+    const { permits, order, capacity, weight } = this;
+    const isSpread = votes.some((vote) => vote.outcome === "failed" && isCrossSlot(vote.cause));
+    // Permits on several servers cannot be taken together, so the engine refuses a heavier call by its `label`.
+    if (isSpread && weight === 1)
+      return { primitive: new SinglePermit(permits, order[0] as number, 1), isImmediate: true };
+
+    const grants = votes
+      .flatMap((vote) => (vote as GrantedVote).choice ?? [])
+      .map((choice) => readChoice(order, choice));
+    // The first node has granted each competitor other permits. If those fail, too, one of them is probably held.
+    const reordered = postponeTaken(order, this.#isRetry ? grants : grants.slice(0, 1));
+    const isImmediate = order.length < capacity && hasAnyDenial(votes);
+    const next = isImmediate ? listAll(capacity, reordered.slice(0, weight)) : reordered;
+    return { primitive: new PermitPrimitive(permits, next, { isRetry: true }), isImmediate };
+  }
+
+  /** Whether the limit has changed since the order was chosen. Then the votes say nothing about what to ask for next. */
+  protected get isOutdated(): boolean {
+    return this.#version !== this.permits.limit.version;
+  }
 }
+
+/** Asks for one permit after the other, because they may be on several servers of a node. */
+class SinglePermit extends PermitPrimitive {
+  /** For how many permits the attempt has asked, with this one. */
+  readonly #asked: number;
+
+  constructor(permits: Permits, permit: number, asked: number) {
+    super(permits, [permit]);
+    this.#asked = asked;
+  }
+
+  override get lines(): readonly string[] {
+    return [];
+  }
+
+  override retry(votes: readonly Vote[]): Retry | undefined {
+    if (this.isOutdated) return undefined;
+    const isImmediate = this.#asked < this.capacity && hasAnyDenial(votes);
+    const next = ((this.order[0] as number) + 1) % this.capacity;
+    const asked = isImmediate ? this.#asked + 1 : 1;
+    return { primitive: new SinglePermit(this.permits, next, asked), isImmediate };
+  }
+}
+
+const hasAnyDenial = (votes: readonly Vote[]): boolean =>
+  votes.some(({ outcome }) => outcome === "denied");
 
 /** The lock on the resources of these permits. */
-function lockPermits({ resources, settings }: Permits, chosen: readonly number[]): Primitive {
-  const names = chosen.map((permit) => permitResource(resources[0] as string, permit));
+function lockPermits({ limit, settings }: Permits, chosen: readonly number[]): Primitive {
+  const names = chosen.map((permit) => permitResource(limit.name, permit));
   return new MutexPrimitive(Object.freeze(names.sort()), settings);
 }
 
 /** The permits that a node has granted. Its choice lists their positions in `order`, from 1. */
 const readChoice = (order: readonly number[], choice: string): readonly number[] =>
   choice.split("_").map((position) => order[Number(position) - 1] as number);
-
-/** Asks for one permit after the other, because they may be on several servers of a node. `asked`: with this one. */
-function oneByOne(permits: Permits, permit: number, asked: number): Primitive {
-  const { capacity } = permits;
-  return {
-    ...anyOf(permits, [permit]),
-    lines: [],
-    retry(votes) {
-      const isImmediate = asked < capacity && votes.some(({ outcome }) => outcome === "denied");
-      return {
-        primitive: oneByOne(permits, (permit + 1) % capacity, isImmediate ? asked + 1 : 1),
-        isImmediate,
-      };
-    },
-  };
-}
 
 /** Converts a reply of `lua/permit/acquire.lua` to a vote. Its prefix is the node's choice, or a hash of the holders. */
 function parsePermitVote(node: string, text: string, value: string): Vote {

@@ -17,8 +17,8 @@ export const SHARING: readonly Mutation[] = [
     world: "shared-locks",
     conditions: { kind: "weights" },
     violates: ["weight"],
-    where: "anyOf",
-    anchor: "$held.length === $weight",
+    where: "PermitPrimitive.mayFollow",
+    anchor: "$held.length === this.weight",
     replacement: "true",
   },
   {
@@ -37,8 +37,8 @@ export const SHARING: readonly Mutation[] = [
     world: "shared-locks",
     conditions: { kind: "weights" },
     violates: ["limit"],
-    where: "Limit.admits",
-    anchor: "!this.#hasChanged",
+    where: "PermitTurn.mayHold",
+    anchor: "this.#limit.version === 0",
     replacement: "true",
   },
   {

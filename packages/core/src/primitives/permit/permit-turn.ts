@@ -1,0 +1,134 @@
+import { runCall } from "../../acquire/acquire.ts";
+import type { Engine } from "../../acquire/engine.ts";
+import { createPlace, createWaiter } from "../../acquire/start-call.ts";
+import type { WaitPolicy } from "../../acquire/wait-policy.ts";
+import type { Waiter } from "../../acquire/waiter.ts";
+import type { Settings } from "../../base/settings.ts";
+import type { Vote } from "../../base/vote.ts";
+import type { LeaseState } from "../../lease/lease-state.ts";
+import { getWeight } from "../../quorum/primitive.ts";
+import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
+import type { Place } from "../../waiting/place.ts";
+import { throwIfObstructed } from "../../waiting/precedence.ts";
+import type { CreateRefusal } from "../../waiting/queue-entry.ts";
+import type { SharedAttempts } from "../../waiting/shared-attempts.ts";
+import { Turn } from "../../waiting/turn.ts";
+import type { Limit, LimitedCall } from "./limit.ts";
+import { createPermit } from "./permit.ts";
+
+/** Acquires as many permits of a semaphore as `weight` says. */
+export function acquirePermits(
+  engine: Engine,
+  limit: Limit,
+  weight: number,
+  settings: Settings,
+  policy: WaitPolicy = {},
+): Promise<LeaseState> {
+  const { waiter } = new PermitTurn(engine, limit, weight, settings, policy);
+  // Only a call with a LookupPolicy can end without a lease.
+  return runCall(waiter) as Promise<LeaseState>;
+}
+
+/** The turn of a call of a semaphore, whose limit may change while the call waits, attempts or pauses. */
+class PermitTurn extends Turn implements LimitedCall {
+  readonly waiter: Waiter;
+  readonly #limit: Limit;
+  readonly #place: Place | undefined;
+  /** Whether the call stays out of the queue, like an `ImmediateTurn`. */
+  readonly #isTry: boolean;
+  /** The version of the limit under which the call has chosen its permits. */
+  #version: number;
+  /** The ticket that it had in the line of an earlier limit. With these, several processes keep their order. */
+  #ticket: number | undefined;
+
+  constructor(
+    engine: Engine,
+    limit: Limit,
+    weight: number,
+    settings: Settings,
+    policy: WaitPolicy,
+  ) {
+    const primitive = createPermit(limit, settings, weight);
+    const place = createPlace(engine, primitive, settings, policy);
+    super(engine, primitive, settings, place);
+    this.waiter = createWaiter(engine, this, policy, place);
+    this.#limit = limit;
+    this.#place = place;
+    this.#isTry = policy.isTry === true;
+    this.#version = limit.version;
+  }
+
+  override request(): void {
+    this.#limit.add(this.queue, this.entry, this);
+    if (!this.#isTry) super.request();
+  }
+
+  override tryBegin(wait: CancellableWait): boolean {
+    if (!this.mayHold()) this.#stepBack();
+    let hasBegun = true;
+    if (this.#isTry) throwIfObstructed(this.queue.queues, this.entry);
+    else hasBegun = super.tryBegin(wait);
+    if (hasBegun && this.#isOutdated) this.#followLimit();
+    return hasBegun;
+  }
+
+  /** The nodes do not count the holders of permits above the limit, and an attempt may have been sent before it fell. */
+  override mayHold(): boolean {
+    if (this.#limit.version === 0) return true;
+    const queue = this.queue.queues.get(this.#limit.queues[0]);
+    return !this.entry.isTooHeavy && !queue?.isHeld(getWeight(this.primitive));
+  }
+
+  override noteLine(votes: readonly Vote[]): void {
+    if (!this.#isOutdated) super.noteLine(votes);
+  }
+
+  override noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
+    if (this.#isOutdated) {
+      // The votes say nothing about the new limit, so the call asks for its turn again instead of pausing.
+      super.noteFailure(createRefusal, false);
+      return false;
+    }
+    // The refusal of a heavy call says nothing about a lighter one.
+    const appliesToAll =
+      (isConclusive || this.isBehindHeavyWaiter) && getWeight(this.primitive) === 1;
+    return super.noteFailure(createRefusal, appliesToAll);
+  }
+
+  interrupt(): void {
+    if (this.hasLease) return;
+    this.detach();
+    if (this.#place?.hasWaited) this.#ticket = this.#place.ticketNumber;
+    this.#place?.leave();
+    this.waiter.endPause();
+  }
+
+  noteMove(): void {
+    if (!this.#isTry) this.shareAttempts();
+  }
+
+  /** A call that is too heavy has its own error, which names the limit. */
+  protected override async throwIfRefused(
+    shared: SharedAttempts,
+    wait: CancellableWait,
+  ): Promise<void> {
+    if (!this.entry.isTooHeavy) await super.throwIfRefused(shared, wait);
+  }
+
+  get #isOutdated(): boolean {
+    return this.#version !== this.#limit.version;
+  }
+
+  /** Chooses among the permits of the present limit, and takes the call's ticket to its line. */
+  #followLimit(): void {
+    this.#version = this.#limit.version;
+    this.waiter.askFor(createPermit(this.#limit, this.settings, getWeight(this.primitive)));
+    this.#place?.adopt(this.#ticket);
+  }
+
+  /** Lets the call wait for its turn again. */
+  #stepBack(): void {
+    this.detach();
+    this.queue.stepBack(this.entry);
+  }
+}

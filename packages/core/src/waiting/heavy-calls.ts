@@ -1,0 +1,59 @@
+import { getWeight } from "../quorum/primitive.ts";
+import type { QueueEntry } from "./queue-entry.ts";
+
+/**
+ * The waiting calls of a queue that need several permits. They are grouped by weight, so that the queue can skip those
+ * that are too heavy without looking at each.
+ */
+export class HeavyCalls {
+  readonly #byWeight = new Map<number, Set<QueueEntry>>();
+
+  get isEmpty(): boolean {
+    return this.#byWeight.size === 0;
+  }
+
+  add(entry: QueueEntry): void {
+    const weight = getWeight(entry.primitive);
+    const group = this.#byWeight.get(weight) ?? new Set();
+    group.add(entry);
+    this.#byWeight.set(weight, group);
+  }
+
+  /** Returns whether the call was there. */
+  delete(entry: QueueEntry): boolean {
+    const weight = getWeight(entry.primitive);
+    const group = this.#byWeight.get(weight);
+    if (!group?.has(entry)) return false;
+    group.delete(entry);
+    if (group.size === 0) this.#byWeight.delete(weight);
+    return true;
+  }
+
+  /** The groups whose weight is at most `capacity`. */
+  listUpTo(capacity: number): readonly ReadonlySet<QueueEntry>[] {
+    const groups = [];
+    for (const [weight, group] of this.#byWeight) if (weight <= capacity) groups.push(group);
+    return groups;
+  }
+
+  countUpTo(capacity: number): number {
+    return this.listUpTo(capacity).reduce((count, group) => count + group.size, 0);
+  }
+}
+
+/** Yields the calls of all groups in the order in which they came. Each group has to be in that order. */
+export function* mergeInOrder(groups: readonly ReadonlySet<QueueEntry>[]): Iterable<QueueEntry> {
+  const iterators = groups.map((group) => group.values());
+  const heads = iterators.map((iterator) => iterator.next().value);
+  for (let first = findEarliest(heads); first; first = findEarliest(heads)) {
+    yield first;
+    const index = heads.indexOf(first);
+    heads[index] = iterators[index]?.next().value;
+  }
+}
+
+function findEarliest(entries: readonly (QueueEntry | undefined)[]): QueueEntry | undefined {
+  let earliest: QueueEntry | undefined;
+  for (const entry of entries) if (!earliest || entry?.cameBefore(earliest)) earliest = entry;
+  return earliest;
+}
