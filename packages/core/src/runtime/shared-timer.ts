@@ -20,7 +20,7 @@ const isBefore = (a: Alarm | undefined, b: Alarm | undefined): boolean =>
 
 /**
  * One background timer for many callbacks. Those that are due together run in one tick, so drivers write their commands
- * together. With a timer each, a process cannot keep up with 20,000 leases (`pnpm bench --only scale-leases`).
+ * together. With a timer each, a process cannot keep up with 20,000 leases.
  */
 export class SharedTimer {
   readonly #clock: Clock;

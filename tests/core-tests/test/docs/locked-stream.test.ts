@@ -139,3 +139,11 @@ it("the recipe for a stream releases the lock of an idle reader when the request
   expect(await isLockedAfter(100)).toBe(false);
   expect(cancel).toHaveBeenCalledOnce();
 });
+
+it("the recipe for a stream tells the reader if the source cannot be read, and releases the lock", async () => {
+  const source = openEndless();
+  source.getReader();
+  const reader = await getReader(() => source);
+  expect(await isLockedAfter(100)).toBe(false);
+  await expect(reader.read()).rejects.toThrow(TypeError);
+});
