@@ -32,9 +32,10 @@ export class LocalQueue {
     }
   }
 
-  /** What the calls in the queue of `entry` know of each other's attempts, if they share them. */
-  getAttemptRecord(entry: QueueEntry): AttemptRecord | undefined {
-    if (!entry.primitive.sharesAttempts) return undefined;
+  /** What the calls in the queue of `entry` know of each other's attempts. */
+  getAttemptRecord(entry: QueueEntry): AttemptRecord {
+    // A call that is too heavy has its own error, which names the limit.
+    if (entry.isTooHeavy) return {};
     const queue = this.#queue(entry.primitive.queues[0] as string, entry);
     queue.attempts ??= {};
     return queue.attempts;

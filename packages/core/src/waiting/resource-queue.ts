@@ -1,7 +1,7 @@
 import { getWeight } from "../quorum/primitive.ts";
 import { HeavyCalls, mergeInOrder } from "./heavy-calls.ts";
 import type { Arrival, QueueEntry } from "./queue-entry.ts";
-import { type AttemptRecord, clearAttempts } from "./shared-attempts.ts";
+import type { AttemptRecord } from "./shared-attempts.ts";
 
 /** The calls of this process for one resource. Only `LocalQueue` changes it. */
 export class ResourceQueue {
@@ -63,7 +63,7 @@ export class ResourceQueue {
   resize(capacity: number): void {
     this.#capacity = capacity;
     this.maxCompetitors = Infinity;
-    if (this.attempts) clearAttempts(this.attempts);
+    this.attempts = undefined;
   }
 
   listCompetitors(): readonly QueueEntry[] {

@@ -22,43 +22,38 @@ export interface AttemptRecord {
   isBehindHeavyWaiter?: boolean;
 }
 
-export function clearAttempts(record: AttemptRecord): void {
-  record.refused = undefined;
-  record.last = undefined;
-  record.isBehindHeavyWaiter = false;
-}
-
 /**
  * One call for a permit or a read lock, as it shares attempts with the other calls in its queue. If its time ends there,
  * it accepts the refusal of an attempt that another call has just sent, instead of asking again.
  */
 export class SharedAttempts {
-  readonly #record: AttemptRecord;
+  /** A call can change its queue, so the record is looked up at each use. */
+  readonly #getRecord: () => AttemptRecord;
   readonly #clock: Clock;
   readonly #startMs: number;
   /** When its attempt was sent, while that is in progress. */
   #sentMs: number | undefined;
   #endLastAttempt: ((refusal: CreateRefusal | undefined) => void) | undefined;
 
-  constructor(record: AttemptRecord, clock: Clock) {
-    this.#record = record;
+  constructor(getRecord: () => AttemptRecord, clock: Clock) {
+    this.#getRecord = getRecord;
     this.#clock = clock;
     this.#startMs = clock.monotonicMs();
   }
 
   get isBehindHeavyWaiter(): boolean {
-    return this.#record.isBehindHeavyWaiter === true;
+    return this.#getRecord().isBehindHeavyWaiter === true;
   }
 
   /** Notes what the nodes have said about their lines, if anything. */
   noteLine(votes: readonly Vote[]): void {
     const statuses = readLineStatuses(votes);
-    if (statuses.length > 0) this.#record.isBehindHeavyWaiter = hasHeavyWaiterAhead(statuses);
+    if (statuses.length > 0) this.#getRecord().isBehindHeavyWaiter = hasHeavyWaiterAhead(statuses);
   }
 
   /** Resolves with the refusal that this call may accept now that its time is over, if there is one. */
   async findRefusal(): Promise<CreateRefusal | undefined> {
-    const { last, refused } = this.#record;
+    const { last, refused } = this.#getRecord();
     const nowMs = this.#clock.monotonicMs();
     const sinceMs = nowMs - Math.min(RECENT_MS, RECENT_PART * (nowMs - this.#startMs));
     const isAttempting = this.#sentMs !== undefined;
@@ -72,9 +67,10 @@ export class SharedAttempts {
     if (!isLast || this.#endLastAttempt) return;
     const [outcome, resolve] = createDeferred<CreateRefusal | undefined>();
     const last = { sentMs: this.#sentMs, outcome };
-    this.#record.last = last;
+    const record = this.#getRecord();
+    record.last = last;
     this.#endLastAttempt = (refusal) => {
-      if (this.#record.last === last) this.#record.last = undefined;
+      if (record.last === last) record.last = undefined;
       resolve(refusal);
     };
   }
@@ -84,7 +80,7 @@ export class SharedAttempts {
     const sentMs = this.#sentMs;
     if (sentMs === undefined) return;
     this.#sentMs = undefined;
-    this.#record.refused = refusal && { sentMs, refusal };
+    this.#getRecord().refused = refusal && { sentMs, refusal };
     this.#endLastAttempt?.(refusal);
   }
 }

@@ -72,7 +72,9 @@ export class Turn {
   /** Joins the local queue. */
   request(): void {
     this.queue.enter(this.entry);
-    this.shareAttempts();
+    if (!this.primitive.sharesAttempts) return;
+    const getRecord = () => this.queue.getAttemptRecord(this.entry);
+    this.#shared = new SharedAttempts(getRecord, this.#nodeGroup.clock);
   }
 
   /** Begins the turn, unless another call of this process comes first. Returns whether the call may attempt. */
@@ -103,7 +105,7 @@ export class Turn {
       const sleepMs = Math.min(stepMs, wait.leftMs());
       const hasTurn = await wait.sleep(sleepMs, (wake) => queue.park(entry, wake, reserves));
       const isLast = wait.leftMs() === 0;
-      if (isLast && !hasTurn && this.#shared) await this.throwIfRefused(this.#shared, wait);
+      if (isLast && !hasTurn && this.#shared) await this.#throwIfRefused(this.#shared, wait);
       predecessor = this.#begin(isLast);
       if (predecessor && isLast) throw entry.createLocalRefusal(predecessor);
       reserves = !reserves;
@@ -233,11 +235,6 @@ export class Turn {
     return round;
   }
 
-  protected shareAttempts(): void {
-    const record = this.queue.getAttemptRecord(this.entry);
-    this.#shared = record && new SharedAttempts(record, this.#nodeGroup.clock);
-  }
-
   /** Ends what ties the call to the others in its queue. The previous task may just have left it its keys. */
   protected detach(): void {
     const succession = this.queue.takeSuccession(this.entry);
@@ -245,18 +242,18 @@ export class Turn {
     this.#shared?.end();
   }
 
-  /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */
-  protected async throwIfRefused(shared: SharedAttempts, wait: CancellableWait): Promise<void> {
-    this.queue.park(this.entry, undefined);
-    const refusal = await wait.race(shared.findRefusal());
-    if (refusal) throw refusal(this.primitive.resources);
-  }
-
   /** Lets the call attempt, unless another one comes first. Returns that one. */
   #begin(isLast: boolean): QueueEntry | undefined {
     const predecessor = this.queue.begin(this.entry, isLast);
     if (!predecessor) this.#shared?.begin(isLast);
     return predecessor;
+  }
+
+  /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */
+  async #throwIfRefused(shared: SharedAttempts, wait: CancellableWait): Promise<void> {
+    this.queue.park(this.entry, undefined);
+    const refusal = await wait.race(shared.findRefusal());
+    if (refusal) throw refusal(this.primitive.resources);
   }
 
   #beginStreak(): Streak {

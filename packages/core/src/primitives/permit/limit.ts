@@ -8,16 +8,11 @@ const MOST_MOVED = 32;
 
 let ownQueues = 0;
 
-/** What a change of the limit needs from a call. */
-export interface LimitedCall {
-  /** Ends what the call has begun under the limit that is about to change. */
-  interrupt(): void;
-  /** Notes that the call is in another queue. */
-  noteMove(): void;
-}
+/** Ends what a call has begun under the limit that is about to change. */
+type Interrupt = () => void;
 
 /** In the order in which they came. */
-type Calls = Map<QueueEntry, LimitedCall>;
+type Calls = Map<QueueEntry, Interrupt>;
 
 /**
  * The limit of one semaphore object. It knows the calls and leases of that object, so that a change applies to them.
@@ -47,10 +42,10 @@ export class Limit implements CurrentLimit {
   }
 
   /** Notes a call, until it gives up or its lease ends. */
-  add(queue: LocalQueue, entry: QueueEntry, call: LimitedCall): void {
+  add(queue: LocalQueue, entry: QueueEntry, interrupt: Interrupt): void {
     const calls: Calls = this.#calls.get(queue) ?? new Map();
     this.#calls.set(queue, calls);
-    calls.set(entry, call);
+    calls.set(entry, interrupt);
     entry.onLeave = () => {
       const wasThere = calls.delete(entry);
       if (wasThere && calls.size === 0) this.#calls.delete(queue);
@@ -71,7 +66,10 @@ export class Limit implements CurrentLimit {
     const [name] = this.queues;
     for (const [queue, calls] of this.#calls) {
       const competitors = queue.queues.get(name)?.listCompetitors() ?? [];
-      for (const entry of competitors) calls.get(entry)?.interrupt();
+      for (const entry of competitors) {
+        const interrupt = calls.get(entry);
+        interrupt?.();
+      }
     }
     this.#setPermits(permits);
     for (const queue of this.#calls.keys()) queue.resize(name, permits);
@@ -79,14 +77,12 @@ export class Limit implements CurrentLimit {
 
   #move(permits: number): void {
     const [from] = this.queues;
-    const all = [...this.#calls.values()].flatMap((calls) => [...calls.values()]);
-    for (const call of all) call.interrupt();
+    for (const calls of this.#calls.values()) for (const interrupt of calls.values()) interrupt();
     this.#setPermits(permits);
     this.#hasOwnQueue = this.#hasBacklog;
     const to = this.#nameQueue();
     this.#queues = [to];
     for (const [queue, calls] of this.#calls) queue.move([...calls.keys()], from, to);
-    for (const call of all) call.noteMove();
   }
 
   #setPermits(permits: number): void {

@@ -11,9 +11,8 @@ import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
 import type { Place } from "../../waiting/place.ts";
 import { throwIfObstructed } from "../../waiting/precedence.ts";
 import type { CreateRefusal } from "../../waiting/queue-entry.ts";
-import type { SharedAttempts } from "../../waiting/shared-attempts.ts";
 import { Turn } from "../../waiting/turn.ts";
-import type { Limit, LimitedCall } from "./limit.ts";
+import type { Limit } from "./limit.ts";
 import { createPermit } from "./permit.ts";
 
 /** Acquires as many permits of a semaphore as `weight` says. */
@@ -30,7 +29,7 @@ export function acquirePermits(
 }
 
 /** The turn of a call of a semaphore, whose limit may change while the call waits, attempts or pauses. */
-class PermitTurn extends Turn implements LimitedCall {
+class PermitTurn extends Turn {
   readonly waiter: Waiter;
   readonly #limit: Limit;
   readonly #place: Place | undefined;
@@ -59,7 +58,7 @@ class PermitTurn extends Turn implements LimitedCall {
   }
 
   override request(): void {
-    this.#limit.add(this.queue, this.entry, this);
+    this.#limit.add(this.queue, this.entry, () => this.#interrupt());
     if (!this.#isTry) super.request();
   }
 
@@ -95,24 +94,12 @@ class PermitTurn extends Turn implements LimitedCall {
     return super.noteFailure(createRefusal, appliesToAll);
   }
 
-  interrupt(): void {
+  #interrupt(): void {
     if (this.hasLease) return;
     this.detach();
     if (this.#place?.hasWaited) this.#ticket = this.#place.ticketNumber;
     this.#place?.leave();
     this.waiter.endPause();
-  }
-
-  noteMove(): void {
-    if (!this.#isTry) this.shareAttempts();
-  }
-
-  /** A call that is too heavy has its own error, which names the limit. */
-  protected override async throwIfRefused(
-    shared: SharedAttempts,
-    wait: CancellableWait,
-  ): Promise<void> {
-    if (!this.entry.isTooHeavy) await super.throwIfRefused(shared, wait);
   }
 
   get #isOutdated(): boolean {
