@@ -6,10 +6,6 @@ import { Waiter } from "./waiter.ts";
 export class BackoffWaiter extends Waiter {
   readonly #timer = new RetryTimer(this.call);
 
-  override endPause(): void {
-    this.#timer.interrupt();
-  }
-
   override end(): void {
     this.#timer.listen([]);
     super.end();

@@ -64,7 +64,7 @@ export abstract class Waiter implements AttemptPlan {
   /** Waits until another attempt makes sense, or throws the refusal if there is to be none. */
   abstract pause(failure: FailedAttempt): Promise<void>;
 
-  /** Ends a long pause at once. */
+  /** Ends a pause in the line at once. */
   endPause(): void {}
 
   /** Ends the waiting, with or without a lease. */
