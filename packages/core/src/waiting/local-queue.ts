@@ -154,13 +154,14 @@ export class LocalQueue {
     this.#deleteIfEmpty(from);
   }
 
-  /** Changes the capacity of a queue. The calls that go on waiting for their turn cost nothing. */
-  resize(name: string, capacity: number): void {
-    const queue = this.#queues.get(name);
-    if (!queue) return;
+  /** Gives a queue an unused name and another capacity, without visiting the calls that go on waiting. */
+  rename(from: string, to: string, capacity: number): void {
+    const queue = this.#queues.get(from) as ResourceQueue;
+    this.#queues.delete(from);
+    this.#queues.set(to, queue);
     queue.resize(capacity);
-    this.#reactivate(queue, queue.listCompetitors());
-    this.#admit(name);
+    this.#reactivate(queue, [...queue.active]);
+    this.#admit(to);
   }
 
   /** Lets a competitor wait for its turn again. */

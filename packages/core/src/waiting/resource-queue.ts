@@ -28,6 +28,12 @@ export class ResourceQueue {
     this.#capacity = capacity;
   }
 
+  /** How many calls wait, compete or hold. */
+  get size(): number {
+    const holders = this.active.length - this.competitors;
+    return holders + this.#light.size + (this.#heavy?.countUpTo(Infinity) ?? 0);
+  }
+
   get isEmpty(): boolean {
     return this.active.length === 0 && this.#light.size === 0 && !this.#heavy;
   }
@@ -64,10 +70,6 @@ export class ResourceQueue {
     this.#capacity = capacity;
     this.maxCompetitors = Infinity;
     this.attempts = undefined;
-  }
-
-  listCompetitors(): readonly QueueEntry[] {
-    return this.active.filter(({ lease }) => !lease);
   }
 
   /** Adds a call to the active ones, as a competitor. */

@@ -3,11 +3,6 @@ import type { LocalQueue } from "../../waiting/local-queue.ts";
 import type { QueueEntry } from "../../waiting/queue-entry.ts";
 import type { CurrentLimit } from "./permit.ts";
 
-/** An object with more calls and leases than this has a backlog, which is too long to move at each change. */
-const MOST_MOVED = 32;
-
-let ownQueues = 0;
-
 /** Ends what a call has begun under the limit that is about to change. */
 type Interrupt = () => void;
 
@@ -17,8 +12,8 @@ type Calls = Map<QueueEntry, Interrupt>;
 /**
  * The limit of one semaphore object. It knows the calls and leases of that object, so that a change applies to them.
  *
- * Objects with the same name and limit share a queue, so a change moves the calls. A backlog moves only once, to a queue
- * of its own, which later changes resize.
+ * Objects with the same name and limit share a queue. A change renames the queue if the object has it to itself, and
+ * otherwise moves the calls one by one.
  */
 export class Limit implements CurrentLimit {
   readonly name: string;
@@ -27,7 +22,6 @@ export class Limit implements CurrentLimit {
   /** The largest limit so far. Holders may still have its permits. */
   largest: number;
   #queues: readonly [string] | undefined;
-  #hasOwnQueue = false;
   /** Usually there is one `LocalQueue`. In a Worker each call has its own. */
   readonly #calls = new Map<LocalQueue, Calls>();
 
@@ -36,12 +30,13 @@ export class Limit implements CurrentLimit {
     this.permits = this.largest = permits;
   }
 
+  /** The queue is named after the limit, so that no call waits behind an object with a smaller one. */
   get queues(): readonly [string] {
-    this.#queues ??= [this.#nameQueue()];
+    this.#queues ??= [permitLine(permitBase(this.name), this.permits)];
     return this.#queues;
   }
 
-  /** Notes a call, until it gives up or its lease ends. */
+  /** Notes a call for as long as it is in the queue. */
   add(queue: LocalQueue, entry: QueueEntry, interrupt: Interrupt): void {
     const calls: Calls = this.#calls.get(queue) ?? new Map();
     this.#calls.set(queue, calls);
@@ -54,46 +49,26 @@ export class Limit implements CurrentLimit {
 
   change(permits: number): void {
     if (permits === this.permits) return;
-    if (this.#hasOwnQueue && this.#hasBacklog) this.#resize(permits);
-    else this.#move(permits);
-  }
+    const [from] = this.queues;
+    const to = permitLine(permitBase(this.name), permits);
+    const isAlone = ({ queues }: LocalQueue, calls: Calls): boolean =>
+      queues.get(from)?.size === calls.size && !queues.has(to);
 
-  get #hasBacklog(): boolean {
-    return [...this.#calls.values()].some((calls) => calls.size > MOST_MOVED);
-  }
-
-  #resize(permits: number): void {
-    const [name] = this.queues;
+    // The calls leave their line first, because its name follows the limit.
     for (const [queue, calls] of this.#calls) {
-      const competitors = queue.queues.get(name)?.listCompetitors() ?? [];
-      for (const entry of competitors) {
+      const affected = isAlone(queue, calls) ? queue.queues.get(from)?.active : calls.keys();
+      for (const entry of affected ?? []) {
         const interrupt = calls.get(entry);
         interrupt?.();
       }
     }
-    this.#setPermits(permits);
-    for (const queue of this.#calls.keys()) queue.resize(name, permits);
-  }
-
-  #move(permits: number): void {
-    const [from] = this.queues;
-    for (const calls of this.#calls.values()) for (const interrupt of calls.values()) interrupt();
-    this.#setPermits(permits);
-    this.#hasOwnQueue = this.#hasBacklog;
-    const to = this.#nameQueue();
-    this.#queues = [to];
-    for (const [queue, calls] of this.#calls) queue.move([...calls.keys()], from, to);
-  }
-
-  #setPermits(permits: number): void {
     this.permits = permits;
     this.largest = Math.max(this.largest, permits);
     this.version++;
-  }
-
-  /** A shared queue is named after the limit, so that no call waits behind an object with a smaller one. */
-  #nameQueue(): string {
-    const base = permitBase(this.name);
-    return this.#hasOwnQueue ? `${base}#backlog${ownQueues++}` : permitLine(base, this.permits);
+    this.#queues = [to];
+    for (const [queue, calls] of this.#calls) {
+      if (isAlone(queue, calls)) queue.rename(from, to, permits);
+      else queue.move([...calls.keys()], from, to);
+    }
   }
 }

@@ -8,6 +8,7 @@ import type { Vote } from "../../base/vote.ts";
 import type { LeaseState } from "../../lease/lease-state.ts";
 import { getWeight } from "../../quorum/primitive.ts";
 import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
+import type { QueuedLease } from "../../waiting/held-lock.ts";
 import type { Place } from "../../waiting/place.ts";
 import { throwIfObstructed } from "../../waiting/precedence.ts";
 import type { CreateRefusal } from "../../waiting/queue-entry.ts";
@@ -58,8 +59,15 @@ class PermitTurn extends Turn {
   }
 
   override request(): void {
+    if (this.#isTry) return;
     this.#limit.add(this.queue, this.entry, () => this.#interrupt());
-    if (!this.#isTry) super.request();
+    super.request();
+  }
+
+  /** `tryAcquire` is in the queue only while it holds. */
+  override hold(lease: QueuedLease): void {
+    if (this.#isTry) this.#limit.add(this.queue, this.entry, () => this.#interrupt());
+    super.hold(lease);
   }
 
   override tryBegin(wait: CancellableWait): boolean {
