@@ -246,7 +246,7 @@ export abstract class BaseElection {
   #warnIfGenerator(value: unknown): void {
     if (!isGenerator(value)) return;
     this.#environment.warnings.print(
-      "generator",
+      "generator of a leader",
       "the leader's work has returned a generator, which run() does not read. The term ends when the work returns: read the generator inside the work, for example with for await",
     );
   }
