@@ -39,6 +39,7 @@ export async function runCall(waiter: Waiter): Promise<LeaseState | undefined> {
     wait.throwIfStopped();
     turn.request();
     for (;;) {
+      // A call can lose its turn again before it resumes.
       while (!turn.tryBegin(wait)) await turn.waitToBegin(wait);
       wait.throwIfStopped();
       if (policy.needsNoLock?.()) {

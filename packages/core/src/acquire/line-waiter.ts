@@ -33,16 +33,13 @@ export class LineWaiter extends Waiter {
     this.#place = place;
   }
 
-  /**
-   * Earlier waiters come first. The last attempt ignores them, so that no call fails while the lock is free. It does not
-   * ignore a heavy one, or calls that keep timing out would take each permit that is left for it.
-   */
+  /** Earlier waiters come first. The last attempt usually ignores them, so that no call fails while the lock is free. */
   override wrapAcquire(): WrapCall | undefined {
     // A semaphore whose permits are in different slots finds out that it can have no line.
     const hasLine = this.primitive.lines.length > 0;
     const { turn, wait } = this.call;
     const hasTimeForAnother = wait.leftMs() > 2 * (this.previous?.durationMs ?? 0);
-    const respectsLine = hasTimeForAnother || turn.isBehindHeavyWaiter;
+    const respectsLine = hasTimeForAnother || turn.mustRespectLine?.();
     return hasLine && respectsLine ? this.#place.take.bind(this.#place) : undefined;
   }
 

@@ -37,6 +37,7 @@ export function createPlace(
   return waits || settings.wakeUp ? new Place(engine.lines, primitive, settings) : undefined;
 }
 
+/** Chooses how the call of this turn waits between its attempts. */
 export function createWaiter(
   engine: Engine,
   turn: Turn,

@@ -47,7 +47,7 @@ export abstract class Waiter implements AttemptPlan {
     this.previous = failure;
     this.failedAttempts++;
     if (failure.hasLostTurn) return false;
-    turn.noteLine(failure.votes);
+    turn.noteLine?.(failure.votes);
     this.#learnPatience(failure.abandoned);
     const isReconnecting = this.#noteLostConnections(failure);
     const asksForOtherKeys = this.#chooseNextKeys(failure);

@@ -77,7 +77,7 @@ export interface Primitive extends Sharing {
 
   /** If nodes choose among several keys: the lock on one `choice` of their votes, without the keys of `except`. */
   narrow?(choice: string, except?: string): Primitive;
-  /** What to ask for after an attempt has failed, if the votes tell. */
+  /** What to ask for after an attempt has failed. Undefined if the votes are outdated. */
   retry?(votes: readonly Vote[]): Retry | undefined;
 }
 

@@ -3,7 +3,8 @@ import type { QueueEntry } from "./queue-entry.ts";
 
 /**
  * The waiting calls of a queue that need several permits. They are grouped by weight, so that the queue can skip those
- * that are too heavy without looking at each.
+ * that are too heavy without looking at each. Otherwise a limit that keeps crossing their weight makes a backlog
+ * quadratic.
  */
 export class HeavyCalls {
   readonly #byWeight = new Map<number, Set<QueueEntry>>();
@@ -38,6 +39,18 @@ export class HeavyCalls {
 
   countUpTo(capacity: number): number {
     return this.listUpTo(capacity).reduce((count, group) => count + group.size, 0);
+  }
+
+  /** The first call that has come before `entry` and is kept waiting, of those whose weight is at most `capacity`. */
+  findKeptWaitingBefore(entry: QueueEntry, capacity: number): QueueEntry | undefined {
+    let first: QueueEntry | undefined;
+    for (const group of this.listUpTo(capacity)) {
+      for (const heavy of group) {
+        if (!heavy.cameBefore(first ?? entry)) break;
+        if (heavy.isKeptWaiting) first = heavy;
+      }
+    }
+    return first;
   }
 }
 

@@ -8,7 +8,8 @@ import type { Succession } from "./streak.ts";
 
 /**
  * The calls of one Redlock wait in a queue for each resource, first in, first out. While the lock is taken, only the first
- * one competes with other processes. A call uses this class through its `Turn`. `precedence.ts` has the rules.
+ * one competes with other processes. A call uses this class through its `Turn`, and a semaphore through its `Limit`.
+ * `precedence.ts` has the rules.
  */
 export class LocalQueue {
   readonly #queues = new Map<string, ResourceQueue>();
@@ -241,7 +242,7 @@ export class LocalQueue {
     for (const next of queue.waiting) {
       if (queue.isFull(1) || queue.competitors >= queue.waitingCount) return;
       if (next.onTurn && !findPredecessor(this.#queues, next)) this.#wake(next, succession);
-      if (next.isNeverPassed && next.isKeptWaiting) {
+      if (next.blocksLaterCalls && next.isKeptWaiting) {
         next.hasBlocked = true;
         return;
       }

@@ -44,7 +44,7 @@ export class QueueEntry {
     this.settings = settings;
   }
 
-  /** Whether it would not fit even if nobody held the resource. Its queue skips it. */
+  /** Whether it would not fit even if nobody held the resource. It blocks no other call. */
   get isTooHeavy(): boolean {
     return getWeight(this.primitive) > this.primitive.capacity;
   }
@@ -55,7 +55,7 @@ export class QueueEntry {
   }
 
   /** Whether all later calls have to wait while it does: it is heavy, or wants one resource for itself. */
-  get isNeverPassed(): boolean {
+  get blocksLaterCalls(): boolean {
     const { queues, hasSeveralHolders } = this.primitive;
     return hasSeveralHolders ? getWeight(this.primitive) > 1 : queues.length === 1;
   }

@@ -127,12 +127,7 @@ export class ResourceQueue {
 
   /** The first heavy call that has come before `entry` and is kept waiting. Lighter calls could pass it forever. */
   findHeavyBefore(entry: QueueEntry): QueueEntry | undefined {
-    if (!this.#heavy) return undefined;
-    for (const heavy of mergeInOrder(this.#heavy.listUpTo(this.#capacity))) {
-      if (!heavy.cameBefore(entry)) break;
-      if (heavy.isKeptWaiting) return heavy;
-    }
-    return undefined;
+    return this.#heavy?.findKeptWaitingBefore(entry, this.#capacity);
   }
 
   /** The first of the calls that wait before `entry` that matches. */

@@ -1,7 +1,5 @@
-import type { Vote } from "../base/vote.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
-import { hasHeavyWaiterAhead, readLineStatuses } from "./lines.ts";
 import type { CreateRefusal } from "./queue-entry.ts";
 
 /** A call relies only on attempts from the last quarter of its wait. An older one may have missed many releases. */
@@ -39,16 +37,6 @@ export class SharedAttempts {
     this.#getRecord = getRecord;
     this.#clock = clock;
     this.#startMs = clock.monotonicMs();
-  }
-
-  get isBehindHeavyWaiter(): boolean {
-    return this.#getRecord().isBehindHeavyWaiter === true;
-  }
-
-  /** Notes what the nodes have said about their lines, if anything. */
-  noteLine(votes: readonly Vote[]): void {
-    const statuses = readLineStatuses(votes);
-    if (statuses.length > 0) this.#getRecord().isBehindHeavyWaiter = hasHeavyWaiterAhead(statuses);
   }
 
   /** Resolves with the refusal that this call may accept now that its time is over, if there is one. */

@@ -12,7 +12,7 @@ import type { LocalQueue } from "./local-queue.ts";
 import type { Place } from "./place.ts";
 import { findNextTask, throwIfObstructed } from "./precedence.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
-import { SharedAttempts } from "./shared-attempts.ts";
+import { type AttemptRecord, SharedAttempts } from "./shared-attempts.ts";
 import {
   beginStreak,
   canReuseKeys,
@@ -64,16 +64,11 @@ export class Turn {
     return this.entry.lease !== undefined;
   }
 
-  /** Whether a call of this process has lately found a heavy waiter ahead in the line. */
-  get isBehindHeavyWaiter(): boolean {
-    return this.#shared?.isBehindHeavyWaiter === true;
-  }
-
   /** Joins the local queue. */
   request(): void {
     this.queue.enter(this.entry);
     if (!this.primitive.sharesAttempts) return;
-    const getRecord = () => this.queue.getAttemptRecord(this.entry);
+    const getRecord = (): AttemptRecord => this.queue.getAttemptRecord(this.entry);
     this.#shared = new SharedAttempts(getRecord, this.#nodeGroup.clock);
   }
 
@@ -141,10 +136,11 @@ export class Turn {
   /** Called when an attempt begins, if a kind of turn has this method. */
   watchAttempt?(attempt: Promise<unknown>): void;
 
-  /** Lets the other calls know what the votes of an attempt say about the line. */
-  noteLine(votes: readonly Vote[]): void {
-    this.#shared?.noteLine(votes);
-  }
+  /** Called with the votes of a failed attempt, if a kind of turn learns from what they say about the line. */
+  noteLine?(votes: readonly Vote[]): void;
+
+  /** Whether even the last attempt has to wait for those ahead in the line. Without this method it passes them. */
+  mustRespectLine?(): boolean;
 
   /**
    * Notes a failed attempt. Returns whether the call keeps its turn, or has to wait for an earlier call.

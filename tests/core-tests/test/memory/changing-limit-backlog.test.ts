@@ -109,3 +109,38 @@ it("objects that are created for each request share one queue after each has cha
   expect(attempts).toBeGreaterThan(0);
   expect(attempts).toBeLessThan(50);
 });
+
+it("two objects with backlogs count each other's holders after both have lowered their limit", async () => {
+  const { deployment, redlock, semaphore } = start(20);
+  const semaphores = [semaphore, new Semaphore(redlock, "s", 20)];
+  let running = 0;
+  const excess: number[] = [];
+  const jobs = times(100, (job) =>
+    semaphores[job % 2]!.using(async () => {
+      if (++running > semaphore.permits) excess.push(job);
+      await deployment.sleep(deployment.vary(100));
+      running--;
+    }),
+  );
+  await deployment.clock.advance(20);
+  for (const each of semaphores) each.setPermits(10);
+  await deployment.run(Promise.all(jobs));
+  expect(excess).toEqual([]);
+});
+
+it("a call that has lost its turn leaves the line of the old limit, too", async () => {
+  const { deployment, semaphore } = start(2);
+  const { semaphore: other } = start(3, deployment);
+  await deployment.run(other.acquire({ weight: 3 }));
+  // Each call gets another ticket.
+  for (let count = 0; count < 3; count++) {
+    void semaphore.acquire();
+    await deployment.clock.advance(1_000);
+  }
+  semaphore.setPermits(3);
+  await deployment.clock.advance(10);
+  expect((await deployment.run(other.inspect())).waiters).toBeGreaterThan(0);
+  semaphore.setPermits(0);
+  await deployment.clock.advance(5);
+  expect((await deployment.run(other.inspect())).waiters).toBe(0);
+});

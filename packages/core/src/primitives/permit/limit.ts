@@ -24,15 +24,16 @@ export class Limit implements CurrentLimit {
   #queues: readonly [string] | undefined;
   /** Usually there is one `LocalQueue`. In a Worker each call has its own. */
   readonly #calls = new Map<LocalQueue, Calls>();
+  /** The calls that have asked the nodes since the last change. */
+  readonly #attempted = new Set<Interrupt>();
 
   constructor(name: string, permits: number) {
     this.name = name;
     this.permits = this.largest = permits;
   }
 
-  /** The queue is named after the limit, so that no call waits behind an object with a smaller one. */
   get queues(): readonly [string] {
-    this.#queues ??= [permitLine(permitBase(this.name), this.permits)];
+    this.#queues ??= [nameQueue(this.name, this.permits)];
     return this.#queues;
   }
 
@@ -42,33 +43,47 @@ export class Limit implements CurrentLimit {
     this.#calls.set(queue, calls);
     calls.set(entry, interrupt);
     entry.onLeave = () => {
+      this.#attempted.delete(interrupt);
       const wasThere = calls.delete(entry);
       if (wasThere && calls.size === 0) this.#calls.delete(queue);
     };
   }
 
+  /** Notes that a call asks the nodes. It may then stand in the line even after it has lost its turn. */
+  noteAttempt(interrupt: Interrupt): void {
+    this.#attempted.add(interrupt);
+  }
+
   change(permits: number): void {
     if (permits === this.permits) return;
     const [from] = this.queues;
-    const to = permitLine(permitBase(this.name), permits);
-    const isAlone = ({ queues }: LocalQueue, calls: Calls): boolean =>
-      queues.get(from)?.size === calls.size && !queues.has(to);
-
+    const to = nameQueue(this.name, permits);
     // The calls leave their line first, because its name follows the limit.
-    for (const [queue, calls] of this.#calls) {
-      const affected = isAlone(queue, calls) ? queue.queues.get(from)?.active : calls.keys();
-      for (const entry of affected ?? []) {
-        const interrupt = calls.get(entry);
-        interrupt?.();
-      }
-    }
+    this.#interruptCalls();
     this.permits = permits;
     this.largest = Math.max(this.largest, permits);
     this.version++;
     this.#queues = [to];
     for (const [queue, calls] of this.#calls) {
-      if (isAlone(queue, calls)) queue.rename(from, to, permits);
+      const isAlone = queue.queues.get(from)?.size === calls.size && !queue.queues.has(to);
+      if (isAlone) queue.rename(from, to, permits);
       else queue.move([...calls.keys()], from, to);
     }
   }
+
+  /** Interrupts the calls that have attempted, and those whose turn has just come. The others have begun nothing. */
+  #interruptCalls(): void {
+    const interrupts = new Set(this.#attempted);
+    this.#attempted.clear();
+    for (const [queue, calls] of this.#calls) {
+      for (const entry of queue.queues.get(this.queues[0])?.active ?? []) {
+        const interrupt = calls.get(entry);
+        if (interrupt) interrupts.add(interrupt);
+      }
+    }
+    for (const interrupt of interrupts) interrupt();
+  }
 }
+
+/** A queue is named after the limit, so that no call waits behind an object with a smaller one. */
+const nameQueue = (name: string, permits: number): string => permitLine(permitBase(name), permits);

@@ -9,9 +9,11 @@ import type { LeaseState } from "../../lease/lease-state.ts";
 import { getWeight } from "../../quorum/primitive.ts";
 import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
 import type { QueuedLease } from "../../waiting/held-lock.ts";
+import { hasHeavyWaiterAhead, readLineStatuses } from "../../waiting/lines.ts";
 import type { Place } from "../../waiting/place.ts";
 import { throwIfObstructed } from "../../waiting/precedence.ts";
 import type { CreateRefusal } from "../../waiting/queue-entry.ts";
+import type { ResourceQueue } from "../../waiting/resource-queue.ts";
 import { Turn } from "../../waiting/turn.ts";
 import type { Limit } from "./limit.ts";
 import { createPermit } from "./permit.ts";
@@ -60,34 +62,44 @@ class PermitTurn extends Turn {
 
   override request(): void {
     if (this.#isTry) return;
-    this.#limit.add(this.queue, this.entry, () => this.#interrupt());
+    this.#limit.add(this.queue, this.entry, this.#interrupt);
     super.request();
   }
 
   /** `tryAcquire` is in the queue only while it holds. */
   override hold(lease: QueuedLease): void {
-    if (this.#isTry) this.#limit.add(this.queue, this.entry, () => this.#interrupt());
+    if (this.#isTry) this.#limit.add(this.queue, this.entry, this.#interrupt);
     super.hold(lease);
   }
 
   override tryBegin(wait: CancellableWait): boolean {
     if (!this.mayHold()) this.#stepBack();
-    let hasBegun = true;
-    if (this.#isTry) throwIfObstructed(this.queue.queues, this.entry);
-    else hasBegun = super.tryBegin(wait);
-    if (hasBegun && this.#isOutdated) this.#followLimit();
-    return hasBegun;
+    if (this.#isTry) {
+      throwIfObstructed(this.queue.queues, this.entry);
+    } else {
+      const hasBegun = super.tryBegin(wait);
+      if (!hasBegun) return false;
+      this.#limit.noteAttempt(this.#interrupt);
+    }
+    if (this.#isOutdated) this.#followLimit();
+    return true;
   }
 
   /** The nodes do not count the holders of permits above the limit, and an attempt may have been sent before it fell. */
   override mayHold(): boolean {
     if (this.#limit.version === 0) return true;
-    const queue = this.queue.queues.get(this.#limit.queues[0]);
-    return !this.entry.isTooHeavy && !queue?.isHeld(getWeight(this.primitive));
+    return !this.entry.isTooHeavy && !this.#resourceQueue?.isHeld(getWeight(this.primitive));
   }
 
   override noteLine(votes: readonly Vote[]): void {
-    if (!this.#isOutdated) super.noteLine(votes);
+    const statuses = readLineStatuses(votes);
+    if (statuses.length === 0 || this.#isOutdated) return;
+    this.queue.getAttemptRecord(this.entry).isBehindHeavyWaiter = hasHeavyWaiterAhead(statuses);
+  }
+
+  /** Calls that keep timing out would otherwise take each permit that is left for a heavy waiter of another process. */
+  override mustRespectLine(): boolean {
+    return this.#resourceQueue?.attempts?.isBehindHeavyWaiter === true;
   }
 
   override noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
@@ -98,16 +110,20 @@ class PermitTurn extends Turn {
     }
     // The refusal of a heavy call says nothing about a lighter one.
     const appliesToAll =
-      (isConclusive || this.isBehindHeavyWaiter) && getWeight(this.primitive) === 1;
+      (isConclusive || this.mustRespectLine()) && getWeight(this.primitive) === 1;
     return super.noteFailure(createRefusal, appliesToAll);
   }
 
-  #interrupt(): void {
+  readonly #interrupt = (): void => {
     if (this.hasLease) return;
     this.detach();
     if (this.#place?.hasWaited) this.#ticket = this.#place.ticketNumber;
     this.#place?.leave();
     this.waiter.endPause();
+  };
+
+  get #resourceQueue(): ResourceQueue | undefined {
+    return this.queue.queues.get(this.#limit.queues[0]);
   }
 
   get #isOutdated(): boolean {
