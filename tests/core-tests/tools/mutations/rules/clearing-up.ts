@@ -7,8 +7,8 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "undo on failure",
     violates: ["leftover"],
     where: "attempt",
-    anchor: "const $undo = $claim.undo(",
-    replacement: "const $undo = $claim.takeOver(",
+    anchor: "$claim.undo(",
+    replacement: "$claim.takeOver(",
   },
   {
     // An attempt that the caller aborts is released on all nodes.

@@ -64,9 +64,9 @@ export const WAITING: readonly Mutation[] = [
     // In a process only the first task in the queue sends commands.
     name: "the in-process queue",
     violates: ["queue"],
-    where: "acquire",
+    where: "runCall",
     anchor: "await $turn.waitToBegin($wait);",
-    replacement: "{}",
+    replacement: "break;",
   },
   {
     // When a task has finished, it is the next one's turn.
@@ -81,8 +81,8 @@ export const WAITING: readonly Mutation[] = [
     name: "first in, first out",
     violates: ["queue"],
     where: "ResourceQueue.addWaiting",
-    anchor: "this.waiting.add($entry);",
-    replacement: "this.waiting = new Set([$entry, ...this.waiting]);",
+    anchor: "this.#light.add($entry);",
+    replacement: "this.#light = new Set([$entry, ...this.#light]);",
   },
   {
     // Keys are not reused if they live for longer than the next lease's TTL.
@@ -105,7 +105,7 @@ export const WAITING: readonly Mutation[] = [
     // After the wait, no listener is left on the caller's signal.
     name: "removing the listener from the caller's signal",
     violates: ["leftover"],
-    where: "acquire",
+    where: "runCall",
     anchor: "wait.end();",
     replacement: "",
   },
