@@ -101,12 +101,13 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
   }
 
   /**
-   * Changes the limit of this object, also for its calls that wait. Holders keep their permits, and the object admits
-   * nobody while its own holders fill the new limit. A call that needs more permits than that waits for a larger one.
+   * Changes the limit of this object, even for its calls that already wait. Holders keep their permits, and the object
+   * admits no call until its own holders use fewer than the new limit. A call that needs more permits than the limit
+   * waits for a larger one. If the limit changes often, keep one object for the semaphore.
    *
-   * Other processes and objects keep their own limits. While these differ, the largest one bounds the holders. After
-   * all have lowered it, the total falls as the holders of the removed permits finish, and new calls can get the
-   * remaining permits meanwhile. In a Cloudflare Worker each call counts as a process.
+   * Other processes and objects keep their own limits. While these differ, the largest one decides how many holders there
+   * can be. After all have lowered it, the total falls as the holders of the removed permits finish, and new calls can
+   * get the remaining permits meanwhile. In a Cloudflare Worker each call counts as a process.
    *
    * Each limit has its own line of waiters. If the limit changes much faster than jobs end, the light calls of other
    * processes can starve a heavy one.

@@ -14,7 +14,7 @@ import type { Visit } from "./visit.ts";
 export class Place {
   readonly #lines: Lines;
   readonly #settings: Settings;
-  readonly #primitive: Primitive;
+  #primitive: Primitive;
   /** The resource in whose line it stands. Until one was refused, it respects the lines of all. */
   #resource: number | undefined;
   /** The ticket and the id of the process, or "" without a ticket. */
@@ -114,6 +114,11 @@ export class Place {
     if (this.hasTicket) return false;
     this.#takeTicket(nextTicket(statuses), token);
     return true;
+  }
+
+  /** Passes to the call that reuses the keys. Its semaphore may come to have another limit, and so another line. */
+  passTo(primitive: Primitive): void {
+    this.#primitive = primitive;
   }
 
   /** Leaves the line, and gives up the ticket. */

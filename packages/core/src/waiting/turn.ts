@@ -129,6 +129,7 @@ export class Turn {
       lock.claim.release();
       return undefined;
     }
+    place?.passTo(this.primitive);
     this.#place = place;
     return { lock, leftMs };
   }

@@ -144,3 +144,22 @@ it("a call that has lost its turn leaves the line of the old limit, too", async 
   await deployment.clock.advance(5);
   expect((await deployment.run(other.inspect())).waiters).toBe(0);
 });
+
+it("a permit that comes from another object wakes its own line after that object has changed its limit", async () => {
+  const deployment = new Deployment(1);
+  const connect = () => deployment.redlock({}, (node) => deployment.subscribing(node));
+  const redlock = connect();
+  const [giver, taker] = times(2, () => new Semaphore(redlock, "s", 4));
+  const given = await deployment.run(Promise.all(times(4, () => giver!.acquire())));
+  const taking = Promise.all(times(4, () => taker!.acquire()));
+  for (const lease of given) await deployment.run(lease.release());
+  const taken = await deployment.run(taking);
+  giver!.setPermits(1);
+  const waiters = times(4, () =>
+    watched(deployment.clock, new Semaphore(connect(), "s", 4).acquire()),
+  );
+  await deployment.clock.advance(2_000);
+  await deployment.run(Promise.all(taken.map((lease) => lease.release())));
+  await deployment.clock.advance(10);
+  expect(waiters.map(({ state }) => state)).toEqual(times(4, () => "resolved"));
+});

@@ -24,7 +24,7 @@ export class Limit implements CurrentLimit {
   #queues: readonly [string] | undefined;
   /** Usually there is one `LocalQueue`. In a Worker each call has its own. */
   readonly #calls = new Map<LocalQueue, Calls>();
-  /** The calls that have asked the nodes since the last change. */
+  /** How to interrupt the calls that have asked the nodes since the last change. */
   readonly #attempted = new Set<Interrupt>();
 
   constructor(name: string, permits: number) {
@@ -65,8 +65,10 @@ export class Limit implements CurrentLimit {
     this.version++;
     this.#queues = [to];
     for (const [queue, calls] of this.#calls) {
-      const isAlone = queue.queues.get(from)?.size === calls.size && !queue.queues.has(to);
-      if (isAlone) queue.rename(from, to, permits);
+      // All calls of the object are in the old queue, so equal counts mean that it has no others.
+      const isAlone = queue.queues.get(from)?.size === calls.size;
+      const isNameFree = !queue.queues.has(to);
+      if (isAlone && isNameFree) queue.rename(from, to, permits);
       else queue.move([...calls.keys()], from, to);
     }
   }

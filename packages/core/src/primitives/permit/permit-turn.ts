@@ -99,7 +99,7 @@ class PermitTurn extends Turn {
 
   /** Calls that keep timing out would otherwise take each permit that is left for a heavy waiter of another process. */
   override mustRespectLine(): boolean {
-    return this.#resourceQueue?.attempts?.isBehindHeavyWaiter === true;
+    return this.#isBehindHeavyWaiter;
   }
 
   override noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
@@ -110,7 +110,7 @@ class PermitTurn extends Turn {
     }
     // The refusal of a heavy call says nothing about a lighter one.
     const appliesToAll =
-      (isConclusive || this.mustRespectLine()) && getWeight(this.primitive) === 1;
+      (isConclusive || this.#isBehindHeavyWaiter) && getWeight(this.primitive) === 1;
     return super.noteFailure(createRefusal, appliesToAll);
   }
 
@@ -124,6 +124,10 @@ class PermitTurn extends Turn {
 
   get #resourceQueue(): ResourceQueue | undefined {
     return this.queue.queues.get(this.#limit.queues[0]);
+  }
+
+  get #isBehindHeavyWaiter(): boolean {
+    return this.#resourceQueue?.attempts?.isBehindHeavyWaiter === true;
   }
 
   get #isOutdated(): boolean {
