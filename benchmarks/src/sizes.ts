@@ -44,8 +44,6 @@ export interface Sizes {
   readonly replicas: { readonly rounds: number; readonly sliceMs: number };
   readonly scaleLeases: {
     readonly locks: number;
-    /** Over how many extension periods the locks are acquired. With one, their extensions come at an even rate. */
-    readonly spreadPeriods: number;
     readonly warmUpPeriods: number;
     /** How many extension periods are measured. Only a whole number counts all locks equally often. */
     readonly periods: number;
@@ -70,7 +68,6 @@ export const full: Sizes = {
   replicas: { rounds: 7, sliceMs: 500 },
   scaleLeases: {
     locks: 10_000,
-    spreadPeriods: 1,
     warmUpPeriods: 0.5,
     periods: 2,
     sharesProcess: false,
@@ -89,7 +86,6 @@ export const quick: Sizes = {
   replicas: { rounds: 1, sliceMs: 10 },
   scaleLeases: {
     locks: 10,
-    spreadPeriods: 0.001,
     warmUpPeriods: 0,
     periods: 0.001,
     sharesProcess: true,

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Locker, LossSignal } from "../subject.ts";
 
+/** How many locks are acquired at once. */
+const BATCH_SIZE = 500;
+
 export interface HoldWish {
   readonly locks: number;
-  /** The acquisitions are spread evenly over this time. */
-  readonly spreadMs: number;
 }
 
 export interface HoldingCost {
@@ -24,10 +25,7 @@ export interface HeldLocks {
 }
 
 /** Acquires locks that the library extends by itself. Resolves when all of them are held. */
-export async function holdLocks(
-  { using }: Locker,
-  { locks, spreadMs }: HoldWish,
-): Promise<HeldLocks> {
+export async function holdLocks({ using }: Locker, { locks }: HoldWish): Promise<HeldLocks> {
   if (!using) throw new Error("this subject does not extend its locks by itself");
   const heapBeforeBytes = measureHeapBytes();
   let end = (): void => {};
@@ -42,12 +40,9 @@ export async function holdLocks(
       }).catch(reject);
     });
   const signals: LossSignal[] = [];
-  const startMs = performance.now();
   while (signals.length < locks) {
-    await sleep(1);
-    const due = Math.ceil(locks * Math.min(1, (performance.now() - startMs) / spreadMs));
     const keys = Array.from(
-      { length: due - signals.length },
+      { length: Math.min(BATCH_SIZE, locks - signals.length) },
       (_, index) => `lease:${signals.length + index}`,
     );
     signals.push(...(await Promise.all(keys.map(hold))));

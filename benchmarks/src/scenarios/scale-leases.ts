@@ -32,9 +32,8 @@ const ROWS: readonly Row[] = libraries.flatMap(({ name, kind, extensionPeriodMs 
 export const scaleLeases: Scenario = {
   name: "scale-leases",
   title: "Locks held and extended by one process",
-  secondsFor: ({ scaleLeases: { spreadPeriods, warmUpPeriods, periods } }) =>
-    2 +
-    ((spreadPeriods + warmUpPeriods + periods) * sum(ROWS.map(({ periodMs }) => periodMs))) / 1_000,
+  secondsFor: ({ scaleLeases: { warmUpPeriods, periods } }) =>
+    2 + ((warmUpPeriods + periods) * sum(ROWS.map(({ periodMs }) => periodMs))) / 1_000,
   async run(bench) {
     const { locks, periods, sharesProcess } = bench.sizes.scaleLeases;
     await using shared = sharesProcess ? await startCrew(1) : undefined;
@@ -72,7 +71,7 @@ export const scaleLeases: Scenario = {
       notes: [
         "Each row is one trial in a new process, on loopback. The process holds the locks with " +
           "`using` or with redis-semaphore's `RedlockMutex`, and the library extends them at its default interval. " +
-          "The acquisitions are spread evenly over one such interval. " +
+          "All locks are acquired in one burst. " +
           `After a warm-up, the process's CPU time and commands are counted for ${counted(periods, "whole interval")}. ` +
           "The heap is what the locks have added to it, after a garbage collection. A lock counts as lost if its " +
           "library reports that.",
@@ -83,13 +82,13 @@ export const scaleLeases: Scenario = {
 };
 
 async function measure({ sizes, say }: Bench, worker: Worker, row: Row): Promise<Result> {
-  const { locks, spreadPeriods, warmUpPeriods, periods } = sizes.scaleLeases;
+  const { locks, warmUpPeriods, periods } = sizes.scaleLeases;
   const { subject, ttlMs, periodMs } = row;
   say(`${subject}, TTL ${ttlMs / 1_000} s`);
   await using pool = await startServers(SERVERS);
   const urls = pool.servers.map(({ url }) => url);
   await worker.ask({ kind: "open", subject, urls, terms: { ttlMs } });
-  await worker.ask({ kind: "hold", subject, locks, spreadMs: spreadPeriods * periodMs });
+  await worker.ask({ kind: "hold", subject, locks });
   await sleep(warmUpPeriods * periodMs);
   await resetTraffic(pool.servers);
   const durationMs = periods * periodMs;
