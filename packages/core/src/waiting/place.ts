@@ -116,7 +116,7 @@ export class Place {
     return true;
   }
 
-  /** Passes to the call that reuses the keys. Its semaphore may come to have another limit, and so another line. */
+  /** Gives this place to the call that reuses the keys, so that its line follows the limit of that call's semaphore. */
   passTo(primitive: Primitive): void {
     this.#primitive = primitive;
   }

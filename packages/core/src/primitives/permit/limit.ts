@@ -32,6 +32,7 @@ export class Limit implements CurrentLimit {
     this.permits = this.largest = permits;
   }
 
+  /** Computed at its first use, because `Semaphore` checks the name only after it has created this object. */
   get queues(): readonly [string] {
     this.#queues ??= [nameQueue(this.name, this.permits)];
     return this.#queues;

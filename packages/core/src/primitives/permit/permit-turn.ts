@@ -114,6 +114,7 @@ class PermitTurn extends Turn {
     return super.noteFailure(createRefusal, appliesToAll);
   }
 
+  /** Leaves the line and ends the pause before the limit changes. An attempt that has been sent goes on. */
   readonly #interrupt = (): void => {
     if (this.hasLease) return;
     this.detach();
