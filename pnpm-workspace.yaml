@@ -24,6 +24,7 @@ publicHoistPattern:
   - "@changesets/cli"
   - "@microsoft/api-extractor"
   - "@types/node"
+  - "@vitest/coverage-v8"
   - knip
   - publint
   - size-limit

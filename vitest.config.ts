@@ -94,7 +94,7 @@ const project = (
   folder: string,
   { name = basename(folder), files = "**/*", except = [], ...options }: ProjectOptions = {},
 ) => ({
-  plugins: [bundlePackages],
+  plugins: [bundlePackages()],
   resolve: { alias: { ...listAliases(name), typescript: fromRoot("tests/require-typescript.ts") } },
   test: {
     name,
@@ -127,6 +127,13 @@ export default defineConfig({
     sequence: { sequencer: SpreadingSequencer },
     // Tests end servers on purpose.
     onConsoleLog: (log) => !log.startsWith("[redlatch]"),
+    coverage: {
+      // With `--project`, vitest would otherwise count only the files in that project's folder.
+      allowExternal: true,
+      exclude: ["packages/*/{dist,test}/**", "scripts/**", "tests/**"].map(fromRoot),
+      reporter: [["text", { skipFull: true, maxCols: 120 }], "html", "json"],
+      reportOnFailure: true,
+    },
     projects: [
       ...foldersIn("packages").map((folder) => project(folder)),
       project("tests/core-tests", {
