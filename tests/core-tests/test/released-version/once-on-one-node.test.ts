@@ -3,9 +3,13 @@ import * as current from "@redlatch/core";
 import { expect, it } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { useBuilds } from "./build.ts";
-import type { Version } from "./releases.ts";
+import { bothOrders, type Version, withNewest } from "./releases.ts";
 
 const builds = useBuilds();
+
+/** Where version 4 of the format keeps the tombstone of the key "a", once a result has replaced it. */
+const TOMBSTONE_KEY = "result-00gd0:tombstone-044xi:lock:once:a";
+const DAY_MS = 86_400_000;
 
 async function start(deployment: Deployment, version: Version) {
   const core: typeof current =
@@ -25,6 +29,12 @@ it.each<[Version, Version, Version]>([
   ["103adcdd", "current", "current"],
   ["103adcdd", "current", "103adcdd"],
   ["current", "current", "260c9c4e"],
+  // The filler moves the tombstone, and the runner finds it under its new key.
+  ...bothOrders(withNewest("4f270e2e")).map(([runs, fills]): [Version, Version, Version] => [
+    runs,
+    fills,
+    fills,
+  ]),
 ])(
   "on one node, late work of %s is not stored after %s has forgotten its key and %s has filled it",
   async (runs, forgets, fills) => {
@@ -42,5 +52,22 @@ it.each<[Version, Version, Version]>([
 
     await expect(deployment.run(late)).rejects.toMatchObject({ code: "RESULT_NOT_STORED" });
     expect((await deployment.run(runner.once(100, () => "new"))).value).toBe("new");
+  },
+);
+
+it.each(bothOrders(withNewest("4f270e2e")))(
+  "on one node, a tombstone of %s keeps its token and its day under the key to which %s moves it",
+  async (forgets, fills) => {
+    const deployment = new Deployment(1);
+    const server = deployment.servers[0]!;
+    await deployment.run((await start(deployment, forgets)).forget());
+    const [token] = String(await server.send(["GET", "result-00gd0:lock:once:a"])).split(" ");
+    await deployment.run((await start(deployment, fills)).once(100, () => "short"));
+
+    await deployment.clock.advance(DAY_MS - 1_000);
+    expect(await server.send(["KEYS", "result-*"])).toEqual([TOMBSTONE_KEY]);
+    expect(await server.send(["GET", TOMBSTONE_KEY])).toBe(`${token} 0 `);
+    await deployment.clock.advance(2_000);
+    expect(await server.send(["KEYS", "result-*"])).toEqual([]);
   },
 );

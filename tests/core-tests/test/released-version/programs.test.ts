@@ -71,6 +71,20 @@ it.each(withNewest("103adcdd"))(
   },
 );
 
+it.each(withNewest("4f270e2e"))(
+  "a driver with a key prefix sees the same keys and acquisitions as with %s",
+  async (release) => {
+    const released = await run(release, "driver-calls");
+    expect(released).toMatchObject({
+      "the keys of a lock": [expect.stringMatching(/^app:fence.*:colocated$/), "app:lock:taken"],
+      "a free lock": [{ startsWork: true, hasTimeLeft: true }],
+      "a held lock": [{ startsWork: false }],
+      "a stored result": [{ startsWork: true }],
+    });
+    expect(await runCurrent("driver-calls")).toMatchObject(released);
+  },
+);
+
 it.each(withNewest("56a3c34"))(
   "each adapter names its node and its keys as in %s",
   async (release) => {

@@ -11,6 +11,7 @@ const COMMITS = {
   b09746d: "b09746d3cc990701ced7688a0ba6184679dc39dc",
   "260c9c4e": "260c9c4ed822af3064974e202672ee8289afd343",
   "103adcdd": "103adcddb39ec47db2a2c4f784392eec9733c2a9",
+  "4f270e2e": "4f270e2e1f725d8ca33a8a42c9064b397fe72a2b",
 };
 
 export type Release = keyof typeof COMMITS;
@@ -26,13 +27,14 @@ export const releasesSince = (first: Release): readonly Release[] =>
 
 /**
  * Lists the releases against which a feature is tested: those that have introduced it or changed its data, and the
- * newest. The first three releases each have a new version of the data format, and the others share version 3.
+ * newest.
  *
- * - 56a3c34: locks, fencing tokens, the restart guard, elections, handles, and the command `demo`
- * - 224e1bb: semaphores, read-write locks, node lists, the drop-ins, and most commands
- * - b09746d: `once`, `reentrant`, the line of waiters, and the command `list`
+ * - 56a3c34, data format 1: locks, fencing tokens, the restart guard, elections, handles, and the command `demo`
+ * - 224e1bb, format 2: semaphores, read-write locks, node lists, the drop-ins, and most commands
+ * - b09746d, format 3: `once`, `reentrant`, the line of waiters, and the command `list`
  * - 260c9c4e: `minReplicas`, and the present names of lines and their channels
  * - 103adcdd: weights, `setPermits`, the event `notStored`, `supervisedNode`, and the adapter for Bun
+ * - 4f270e2e, format 4: the key of a moved tombstone, and `acquisition`, `keyPrefix` and `colocate` for own drivers
  */
 export const withNewest = (...releases: Release[]): readonly Release[] => [
   ...new Set([...releases, NEWEST]),
