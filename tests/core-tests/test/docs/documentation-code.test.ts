@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, it } from "vitest";
 import { listModules, listRedlatchModules, toAliases } from "../../../../scripts/workspace.mjs";
 import { codeBlocksIn, parseCodeBlocks } from "./code-blocks.ts";
+import { readSection } from "./reference.ts";
 import { type Compilation, findFaults, listMembers } from "./type-check.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url)).replace(/\/$/, "");
@@ -164,12 +165,6 @@ it("changesets begin with what the release reads: published packages and how the
 });
 
 describe("tables of the reference", { timeout: COMPILING_MS }, () => {
-  function readSection(heading: string): string {
-    const reference = readFileSync(join(root, "docs/reference.md"), "utf8");
-    const [, rest = ""] = reference.split(`\n## ${heading}\n`);
-    return rest.split("\n## ")[0]!;
-  }
-
   /** The names in backquotes, without arguments, in the first column of the table under a heading. */
   function firstColumn(heading: string): string[] {
     const cells = [...readSection(heading).matchAll(/^\| (`[^|]*)\|/gm)].map(([, cell]) => cell!);

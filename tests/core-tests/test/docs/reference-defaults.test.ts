@@ -1,0 +1,108 @@
+import { type Lease, type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
+import { resolveOptions, roundTimeoutMs } from "@redlatch/core/internal";
+import { upstashNode } from "@redlatch/upstash";
+import { Redis } from "@upstash/redis";
+import { expect, it } from "vitest";
+import { Deployment } from "../memory/deployment.ts";
+import { heard } from "../memory/test-setup.ts";
+import { readSection } from "./reference.ts";
+
+type Option = keyof RedlockOptions;
+
+/** The column "default" of the table of options. */
+const documented = new Map(
+  [...readSection("Options").matchAll(/^\| `(\w+)` +\| (.*?) +\|/gm)].map(([, name, cell]) => [
+    name as Option,
+    cell,
+  ]),
+);
+
+/** Writes a value as the reference does. */
+function format(value: unknown): string {
+  if (value === undefined) return "none";
+  return typeof value === "string" ? `\`"${value}"\`` : value!.toLocaleString("en");
+}
+
+/** The settings do not contain these defaults as one value. So these functions find out what the code does. */
+const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
+  async autoExtend() {
+    const deployment = new Deployment(1);
+    const redlock = deployment.redlock({ ttlMs: 1_000 });
+    const outlastsTtl = (lease: Lease | null) =>
+      deployment.sleep(2_000).then(() => lease!.isHeld());
+    const [using, tryUsing, acquire, tryAcquire] = await deployment.run(
+      Promise.all([
+        redlock.using("a", outlastsTtl),
+        redlock.tryUsing("b", outlastsTtl),
+        redlock.acquire("c").then(outlastsTtl),
+        redlock.tryAcquire("d").then(outlastsTtl),
+      ]),
+    );
+    expect([tryUsing, tryAcquire]).toEqual([{ ran: true, value: using }, acquire]);
+    return `${using} in \`using\` and \`tryUsing\`, otherwise ${acquire}`;
+  },
+
+  async onLost() {
+    const deployment = new Deployment(1);
+    const call = deployment.redlock().using("a", () => {
+      deployment.servers[0]!.restart();
+      return "return";
+    });
+    return format(await deployment.run(call).catch(() => "throw"));
+  },
+
+  async onNodeListMismatch() {
+    const deployment = new Deployment(3);
+    await deployment.run(deployment.redlock().using("a", () => deployment.sleep(100)));
+    const stranger = new Redlock(deployment.servers.slice(0, 1), { clock: deployment.clock });
+    const mismatches = heard(stranger, "nodeListMismatch");
+    const call = stranger.using("a", async () => {
+      await deployment.sleep(100);
+      return mismatches.length > 0 ? "warn" : "ignore";
+    });
+    return format(await deployment.run(call).catch(() => "refuse"));
+  },
+
+  nodeTimeoutMs() {
+    const timeoutMs = (node: RedisNode, ttlMs: number) =>
+      roundTimeoutMs([node], resolveOptions({ ttlMs }));
+    const upstash = upstashNode(new Redis({ url: "http://127.0.0.1:1", token: "unused" }));
+    const [plain] = new Deployment(1).servers as [RedisNode];
+    const ofUpstash = format(timeoutMs(upstash, 10_000));
+    const divisor = 15_000 / timeoutMs(plain, 15_000);
+    const [least, most] = [4_000, 3_600_000].map((ttlMs) => format(timeoutMs(plain, ttlMs)));
+    return `the node's \`timeoutMs\` (${ofUpstash} for Upstash), or \`ttlMs\` / ${divisor}, between ${least} and ${most}`;
+  },
+
+  freeShare() {
+    const [bare, mutex, usual] = ["", "mutex:", undefined].map(
+      (keyPrefix) => resolveOptions({ keyPrefix }).freeShare,
+    );
+    expect(mutex).toBe(bare);
+    return `${bare} if \`keyPrefix\` is \`""\` or \`"mutex:"\`, otherwise ${usual}`;
+  },
+};
+
+/** The reference describes these in words, and the tests of the core check them. */
+const OBJECTS: readonly Option[] = ["clock", "random"];
+
+const defaults = resolveOptions({});
+const options = (Object.keys(defaults) as Option[]).filter((name) => !OBJECTS.includes(name));
+
+it.each(options)("the reference has the default of the option %s", async (name) => {
+  const observe = OBSERVED[name];
+  expect(documented.get(name)).toBe(observe ? await observe() : format(defaults[name]));
+});
+
+it("the reference says for how long `close` waits by default", async () => {
+  const deployment = new Deployment(1, 0);
+  const redlock = deployment.redlock();
+  void redlock.using("a", () => deployment.sleep(3_600_000));
+  await deployment.clock.advance(100);
+  const startedMs = deployment.clock.now;
+  await deployment.run(redlock.close());
+  const graceMs = Math.round(deployment.clock.now - startedMs);
+  expect(readSection("Methods of a Redlock")).toContain(
+    `\`graceMs\` (${format(graceMs)} by default)`,
+  );
+});

@@ -1,0 +1,9 @@
+import { readFileSync } from "node:fs";
+
+const reference = readFileSync(new URL("../../../../docs/reference.md", import.meta.url), "utf8");
+
+/** Returns a chapter of docs/reference.md. */
+export function readSection(heading: string): string {
+  const [, rest = ""] = reference.split(`\n## ${heading}\n`);
+  return rest.split("\n## ")[0]!;
+}
