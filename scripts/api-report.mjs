@@ -120,6 +120,6 @@ await main(async () => {
   rmSync(temporary, { recursive: true, force: true });
   if (writes || changed.length === 0) return 0;
   throw new Failure(
-    `The public API has changed. If this is intended, run "pnpm api-report" and commit:\n${changed.join("\n")}`,
+    `The public API has changed. If this is intended, run "pnpm records" and commit:\n${changed.join("\n")}`,
   );
 });

@@ -3,12 +3,7 @@ import { beforeAll, expect, it } from "vitest";
 import { type Cost, measureCosts } from "../../tools/costs/measure-costs.ts";
 import { type SimulatedCosts, simulateCosts } from "../../tools/costs/simulate-costs.ts";
 import { SimulatedDatabases } from "../../tools/costs/simulated-databases.ts";
-
-const guide = readFileSync(
-  new URL("../../../../docs/serverless/README.md", import.meta.url),
-  "utf8",
-);
-const rows = guide.replace(/ +/g, " ").split("\n");
+import { formatTables, GUIDE, replaceTables } from "../../tools/costs/tables.ts";
 
 let costs: Record<string, Cost>;
 let simulated: SimulatedCosts;
@@ -17,14 +12,20 @@ beforeAll(async () => {
   simulated = await simulateCosts();
 });
 
-it("the serverless guide has the requests and commands that `pnpm costs` measures", () => {
-  for (const [title, { requests, commands }] of Object.entries({ ...costs, ...simulated.usage }))
-    expect(rows).toContain(`| ${title} | ${requests} | ${commands.toLocaleString("en")} |`);
+it("the serverless guide has the tables that `pnpm costs` measures", () => {
+  const guide = readFileSync(GUIDE, "utf8");
+  const renewed = replaceTables(guide, formatTables(costs, simulated));
+  expect(guide, "If the change is intended, run `pnpm records`").toBe(renewed);
 });
 
-it("the serverless guide says how long the free plans last, as `pnpm costs` does", () => {
-  for (const [title, duration] of Object.entries(simulated.freePlans))
-    expect(rows).toContain(`| ${title} | ${duration} |`);
+it("`pnpm costs --write` replaces the table under a heading, and never that of the next one", () => {
+  const guide = "## One\n\nText.\n\n## Two\n\nText.\n\n| old |\n| --- |\n\n| other |\n";
+  expect(replaceTables(guide, { Two: "| new |" })).toBe(
+    "## One\n\nText.\n\n## Two\n\nText.\n\n| new |\n\n| other |\n",
+  );
+  for (const heading of ["One", "Three"]) {
+    expect(() => replaceTables(guide, { [heading]: "| new |" })).toThrow(`heading "${heading}"`);
+  }
 });
 
 it("a simulated database counts the same requests and commands as a real server", async () => {

@@ -1,14 +1,16 @@
+import { readFileSync, writeFileSync } from "node:fs";
 import { register } from "node:module";
+import { parseArgs } from "node:util";
 
-// `pnpm costs`. These hooks let Node 20 run TypeScript.
+// `pnpm costs` prints the tables of the serverless guide. With `--write` it also updates them there.
+const { values } = parseArgs({ options: { write: { type: "boolean" } } });
+
+// These hooks let Node 20 run TypeScript.
 register("../../../test-servers/src/processes/typescript-loader.mjs", import.meta.url);
 const { measureCosts } = await import("./measure-costs.ts");
 const { simulateCosts } = await import("./simulate-costs.ts");
+const { formatTables, GUIDE, replaceTables } = await import("./tables.ts");
 
-console.log("Single calls, on one real server:");
-console.table(await measureCosts());
-const { usage, freePlans } = await simulateCosts();
-console.log("Waiting and elections, on one simulated database:");
-console.table(usage);
-console.log("How long a free plan lasts:");
-console.table(freePlans);
+const tables = formatTables(await measureCosts(), await simulateCosts());
+for (const [heading, table] of Object.entries(tables)) console.log(`${heading}\n\n${table}\n`);
+if (values.write) writeFileSync(GUIDE, replaceTables(readFileSync(GUIDE, "utf8"), tables));

@@ -1,3 +1,4 @@
+import { formatMarkdownTable } from "../markdown-table.ts";
 import type { Finding } from "./check.ts";
 
 /** The path of the table, from the root of the repository. */
@@ -20,15 +21,8 @@ export function renderTable(findings: readonly Finding[]): string {
       kill?.invariant ?? "",
     ]),
   ];
-  const widths = (rows[0] as string[]).map((_, column) =>
-    Math.max(...rows.map((row) => (row[column] as string).length)),
-  );
-  const lines = rows.map((row) => line(row.map((cell, at) => cell.padEnd(widths[at] as number))));
-  lines.splice(1, 0, line(widths.map((width) => "-".repeat(width))));
-  return `${HEAD}${lines.join("\n")}\n`;
+  return `${HEAD}${formatMarkdownTable(rows)}\n`;
 }
-
-const line = (cells: readonly string[]): string => `| ${cells.join(" | ")} |`;
 
 /** Reads the recorded seeds from a table, by mutation. */
 export function seedsIn(table: string): Map<string, number> {

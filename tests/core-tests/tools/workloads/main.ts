@@ -82,7 +82,7 @@ export async function main(args: string[]): Promise<number> {
   if (worse.size === 0) return 0;
   console.error("\nThese rows are new, or more than a fifth worse than recorded:\n");
   console.error(formatTable(worse, recorded));
-  console.error("\nIf that is intended, run `pnpm workloads --write`, and say why in the commit.");
+  console.error("\nIf that is intended, run `pnpm records`, and say why in the commit.");
   return 1;
 }
 
