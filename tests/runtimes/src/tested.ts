@@ -1,7 +1,7 @@
 /** The drivers that each runtime is tested with. The table in docs/choosing-an-adapter.md has to agree. */
 export const tested = {
   "Node 20": ["ioredis", "node-redis", "upstash", "fetch"],
-  // The oldest and the newest Node run all drivers, the versions between them one driver of each kind.
+  // The oldest and the newest Node run all cases. The versions between them take one lock, with one driver of each kind.
   "Node 22": ["ioredis", "upstash"],
   "Node 24": ["ioredis", "upstash"],
   "Node 26": ["ioredis", "node-redis", "upstash"],
