@@ -40,20 +40,40 @@ function listAliases(project: string) {
   );
 }
 
-/** The files that `npm test` runs, from each project's folder `test`. `npm run test:full` runs all others. */
+/** Each of these files in `tests/core-tests/test/memory` takes ten seconds or more. */
+const SLOW_IN_MEMORY = [
+  "after-an-outage",
+  "busy-lock",
+  "busy-process",
+  "fairness",
+  "permit-turns",
+  "reply-order",
+  "rolling-restart",
+  "scheduled-job",
+  "two-copies",
+  "unreleased",
+];
+
+/** The files that `npm test` runs, from each project's folder `test`. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {
   core: ["**/*"],
   "core-tests": [
+    "docs/reference-defaults",
     "layers",
     "lua-files/{generated,declared-keys}",
     "real-servers/{contention,fencing,sharing}",
     "workloads",
   ],
   "core-tests-memory": [
-    "memory/!(busy-lock|fairness|permit-turns|reply-order)",
-    "simulation/scenarios/!(restart-guard)",
+    `memory/!(${SLOW_IN_MEMORY.join("|")})`,
+    "simulation/scenarios/!(beyond-the-assumptions|restart-guard)",
     "simulation/first-seeds",
   ],
+  connection: ["**/*"],
+  driver: ["**/*"],
+  ioredis: ["!(cluster|sentinel)"],
+  redis: ["!(cluster|sentinel)"],
+  upstash: ["*"],
   redlock: ["scenarios"],
   "redlock-4": ["scenarios"],
   "redis-semaphore": ["scenarios"],
@@ -61,7 +81,10 @@ const QUICK: Readonly<Record<string, readonly string[]>> = {
   reentrant: ["*"],
 };
 
-/** Without a tier, vitest sees all files. */
+/** The files that `npm run test:packaging` runs. `npm run test:full` runs all that neither table has. */
+const PACKAGING: typeof QUICK = { install: ["packaging/*"] };
+
+/** `quick`, `full`, `packaging`, or `library` for all files of the library's projects. Otherwise vitest sees all files. */
 const tier = process.env["REDLATCH_TIER"];
 
 /** The files of `tests/core-tests` that form the project `core-tests-memory`. */
@@ -84,10 +107,12 @@ interface ProjectOptions extends Record<string, unknown> {
 function selectFiles(name: string, files: string, except: readonly string[]) {
   const toGlobs = (patterns: readonly string[]) => patterns.map((file) => `test/${file}.test.ts`);
   const quick = toGlobs(QUICK[name] ?? []);
-  return {
-    include: tier === "quick" ? quick : toGlobs([files]),
-    exclude: [...defaultExclude, ...toGlobs(except), ...(tier === "full" ? quick : [])],
-  };
+  const packaging = toGlobs(PACKAGING[name] ?? []);
+  const exclude = [...defaultExclude, ...toGlobs(except)];
+  if (tier === "quick") return { include: quick, exclude };
+  if (tier === "packaging") return { include: packaging, exclude };
+  if (tier === "full") exclude.push(...quick, ...packaging);
+  return { include: toGlobs([files]), exclude };
 }
 
 const project = (
@@ -120,6 +145,35 @@ const foldersIn = (parent: string) =>
     .map((name) => `${parent}/${name}`)
     .filter((folder) => existsSync(fromRoot(`${folder}/test`)));
 
+/** The projects whose dependencies `npm test` installs. */
+const LIBRARY = [
+  ...foldersIn("packages").map((folder) => project(folder)),
+  project("tests/core-tests", {
+    except: [IN_MEMORY],
+    globalSetup: fromRoot("tests/core-tests/test/released-version/create-folder.ts"),
+  }),
+  project("tests/core-tests", { name: "core-tests-memory", files: IN_MEMORY }),
+  project("tests/test-servers"),
+];
+
+const OTHERS = [
+  project("tests/nestjs"),
+  // These run the built packages.
+  ...[...foldersIn("apps"), "benchmarks"].map((folder) =>
+    project(folder, { globalSetup: fromRoot("apps/build.ts") }),
+  ),
+  project("tests/runtimes", {
+    globalSetup: fromRoot("tests/runtimes/src/install-consumer.ts"),
+  }),
+  project("tests/install", {
+    globalSetup: fromRoot("tests/install/src/build.ts"),
+    // Only these tests download anything, and may need the certificates.
+    env: {},
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+  }),
+];
+
 export default defineConfig({
   test: {
     // Most tests wait for servers, so more files than cores can run at once.
@@ -134,29 +188,6 @@ export default defineConfig({
       reporter: [["text", { skipFull: true, maxCols: 120 }], "html", "json"],
       reportOnFailure: true,
     },
-    projects: [
-      ...foldersIn("packages").map((folder) => project(folder)),
-      project("tests/core-tests", {
-        except: [IN_MEMORY],
-        globalSetup: fromRoot("tests/core-tests/test/released-version/create-folder.ts"),
-      }),
-      project("tests/core-tests", { name: "core-tests-memory", files: IN_MEMORY }),
-      project("tests/test-servers"),
-      project("tests/nestjs"),
-      // These run the built packages.
-      ...[...foldersIn("apps"), "benchmarks"].map((folder) =>
-        project(folder, { globalSetup: fromRoot("apps/build.ts") }),
-      ),
-      project("tests/runtimes", {
-        globalSetup: fromRoot("tests/runtimes/src/install-consumer.ts"),
-      }),
-      project("tests/install", {
-        globalSetup: fromRoot("tests/install/src/build.ts"),
-        // Only these tests download anything, and may need the certificates.
-        env: {},
-        testTimeout: 600_000,
-        hookTimeout: 600_000,
-      }),
-    ],
+    projects: tier === "library" ? LIBRARY : [...LIBRARY, ...OTHERS],
   },
 });

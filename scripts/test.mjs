@@ -1,12 +1,14 @@
 import { existsSync, rmSync } from "node:fs";
+import { PROGRAMS } from "../tests/test-servers/src/programs/find-program.mjs";
 import { Failure, main, output, run } from "./command.mjs";
 import { ensurePrograms } from "./programs.mjs";
 import { inRepository, root } from "./repository.mjs";
+import { listFiles, namesFiles } from "./test-choice.mjs";
 import { readReport, reportPath } from "./test-report.mjs";
 import { environmentWithTools, removeNpmInstallation } from "./tools.mjs";
 
-// `npm test` (quick) and `npm run test:full`. Further arguments go to vitest.
-const [tier, ...vitestArguments] = process.argv.slice(2);
+// `npm test` (quick), `npm run test:full`, `npm run test:packaging` and `pnpm coverage`. Further arguments go to vitest.
+const [command, ...vitestArguments] = process.argv.slice(2);
 
 /** Filters for `pnpm install`. They leave out the apps, benchmarks and other runtimes, which are most of the download. */
 const LIBRARY = [
@@ -17,33 +19,50 @@ const LIBRARY = [
   "--filter=@redlatch/test-servers",
 ];
 
-const TIERS = {
+/** The stages of each command. */
+const COMMANDS = {
   quick: {
     dependencies: () => install(LIBRARY),
-    "Redis server": () => ensurePrograms(["redis-server"]),
+    programs: prepareLibraryTests,
     // Without the option, biome colours each character in a pipe.
     "format and lint": () => pnpm("exec", "biome", "ci", ...inPipe("--colors=off")),
     types: () => pnpm("exec", "node", "scripts/check-types.mjs", "tsconfig.sources.json"),
     build: () => pnpm("--silent", "run", "build"),
-    tests: runTests,
+    tests: runLibraryTests,
   },
   full: {
     "git history": requireHistory,
     programs: () => ensurePrograms(),
     dependencies: () => install([]),
-    "build and packaging": () => turbo("build", "packaging"),
+    "build and sizes": () => turbo("build", "test:built"),
     types: () => pnpm("exec", "node", "scripts/check-types.mjs"),
     "public API": () => pnpm("exec", "node", "scripts/api-report.mjs"),
     "unused code": () => pnpm("exec", "knip"),
-    tests: runTests,
+    tests: async () => runTests((await namesFiles(vitestArguments)) ? "all" : "full"),
+  },
+  packaging: {
+    "Redis server": () => ensurePrograms(["redis-server"]),
+    dependencies: () => install([]),
+    "build, publint and attw": () =>
+      turbo("packaging", "--filter=redlatch", "--filter=./packages/*"),
+    tests: () => runTests("packaging"),
+  },
+  coverage: {
+    dependencies: () => install(LIBRARY),
+    programs: prepareLibraryTests,
+    tests: () => runLibraryTests("--coverage.enabled=true"),
   },
 };
 
 let environment;
 
+function inRoot(variables) {
+  environment ??= environmentWithTools();
+  return { cwd: root, env: { ...environment, ...variables } };
+}
+
 async function runPnpm(args, variables) {
-  environment ??= { ...environmentWithTools(), REDLATCH_TIER: tier };
-  const code = await run("pnpm", args, { cwd: root, env: { ...environment, ...variables } });
+  const code = await run("pnpm", args, inRoot(variables));
   if (code !== 0) throw new Failure(`exit code ${code}`);
 }
 
@@ -75,14 +94,33 @@ function requireHistory() {
   }
 }
 
-async function runTests() {
+async function prepareLibraryTests() {
+  ensurePrograms(["redis-server"]);
+  if (!(await namesFiles(vitestArguments))) return;
+  // Only this project's files in the full tier use other servers, and the packages that the guides import.
+  const chosen = listFiles("full", vitestArguments, inRoot());
+  if (!chosen.some(({ projectName }) => projectName === "core-tests")) return;
+  await install([]);
+  try {
+    ensurePrograms(Object.keys(PROGRAMS).filter((name) => name !== "chromium"));
+  } catch (error) {
+    console.warn(`${error.message}\nThe tests that need these programs will fail.`);
+  }
+}
+
+async function runLibraryTests(...options) {
+  return runTests((await namesFiles(vitestArguments)) ? "library" : "quick", options);
+}
+
+async function runTests(tier, options = []) {
   const reporters = [
     "--reporter=default",
     "--reporter=json",
-    `--outputFile.json=${reportPath(tier)}`,
+    `--outputFile.json=${reportPath(command)}`,
   ];
-  await pnpm("exec", "vitest", "run", ...reporters, ...vitestArguments);
-  const { skipped } = readReport(tier);
+  const args = ["exec", "vitest", "run", ...reporters, ...options, ...vitestArguments];
+  await runPnpm(args, { REDLATCH_TIER: tier });
+  const { skipped } = readReport(command);
   // Arguments such as -t skip tests on purpose.
   if (skipped.length > 0 && vitestArguments.length === 0) {
     throw new Failure(`Every test has to run, but these were skipped:\n${skipped.join("\n")}`);
@@ -90,22 +128,24 @@ async function runTests() {
 }
 
 await main(async () => {
-  if (!Object.hasOwn(TIERS, tier)) {
-    throw new Failure("usage: node scripts/test.mjs quick|full [arguments for vitest]");
+  if (!Object.hasOwn(COMMANDS, command)) {
+    throw new Failure(
+      "usage: node scripts/test.mjs quick|full|packaging|coverage [arguments for vitest]",
+    );
   }
-  rmSync(reportPath(tier), { force: true });
+  rmSync(reportPath(command), { force: true });
   const times = [];
-  for (const [name, stage] of Object.entries(TIERS[tier])) {
+  for (const [name, stage] of Object.entries(COMMANDS[command])) {
     console.log(`\n── ${name}`);
     const start = performance.now();
     try {
       await stage();
     } catch (error) {
-      console.error(`\n✗ The ${tier} tests failed at the stage "${name}"`);
+      console.error(`\n✗ The ${command} tests failed at the stage "${name}"`);
       throw error;
     }
     times.push(`${name} ${((performance.now() - start) / 1_000).toFixed(1)} s`);
   }
-  console.log(`\n✓ The ${tier} tests passed (${times.join(" · ")})`);
+  console.log(`\n✓ The ${command} tests passed (${times.join(" · ")})`);
   return 0;
 });

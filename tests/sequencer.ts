@@ -2,10 +2,10 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** The files that keep a core busy for a long time, longest first. Most others wait for servers much of the time. */
 const BUSY = [
+  "mutations/mutations",
+  "install/test/documented-commands",
   "install/test/install",
   "install/test/demo",
-  "install/test/documented-commands",
-  "mutations/mutations",
   "released-version/command-line",
   "kinds/every-setup",
   "released-version/shared-locks",
@@ -19,6 +19,8 @@ const BUSY = [
   "simulation/fencing-search",
   "simulation/runner",
   "lua-54/lua-54",
+  "memory/after-an-outage",
+  "memory/rolling-restart",
   "memory/permit-turns",
   "simulation/shared-locks",
   "simulation/once",

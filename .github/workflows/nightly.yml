@@ -1,6 +1,7 @@
 name: nightly
 
-# Tests use fixed seeds. This workflow tries new ones, which follow from the number of its run.
+# Tests use fixed seeds. This workflow tries new ones, which follow from the number of its run. It also checks the
+# packaging, which a new version of a package manager can break.
 on:
   schedule:
     - cron: "43 2 * * *"
@@ -15,6 +16,9 @@ jobs:
     uses: ./.github/workflows/ci.yml
     with:
       seed: ${{ github.run_number }}000
+
+  packaging:
+    uses: ./.github/workflows/packaging.yml
 
   search:
     name: pnpm ${{ matrix.command }}

@@ -13,8 +13,11 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  packaging:
+    uses: ./.github/workflows/packaging.yml
+
   release:
-    needs: test
+    needs: [test, packaging]
     if: ${{ !github.event.repository.fork }}
     runs-on: ubuntu-latest
     timeout-minutes: 30

@@ -1,53 +1,23 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
-import { delimiter, dirname, join } from "node:path";
-import { freePort, restServer, type ServerPool, startServers } from "@redlatch/test-servers";
-import { afterAll, beforeAll, expect, inject, it } from "vitest";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, join } from "node:path";
+import { freePort, restServer } from "@redlatch/test-servers";
+import { expect, inject, it } from "vitest";
 import { Target } from "../../../apps/cloudflare-worker/test/target.ts";
 import { Endpoint } from "../../../apps/node-cron/test/endpoint.ts";
 import { bun } from "../../runtimes/src/runtimes.ts";
-import { readBlocks, readDocument, readPackageBlocks } from "../src/documents.ts";
-import { copyRepository, repository, version } from "../src/repository.ts";
-import { execute, readRegistry, run, runLines, startCommand } from "../src/run.ts";
-import { startRegistry } from "../src/start-registry.ts";
+import { readBlocks, readPackageBlocks } from "../src/documents.ts";
+import { FIRST_LOCK, useProjects } from "../src/projects.ts";
+import { repository } from "../src/repository.ts";
+import { execute, run, runLines, startCommand } from "../src/run.ts";
 
 // Takes commands and programs from the documents, and runs them in the state that the text assumes.
 
-const folder = mkdtempSync(join(tmpdir(), "redlatch-documented-"));
 const archive = inject("archive");
-let pool: ServerPool;
-
-beforeAll(async () => {
-  pool = await startServers(1);
-});
-
-afterAll(async () => {
-  await pool?.stop();
-  rmSync(folder, { recursive: true, force: true });
-});
-
-const createFolder = () => mkdtempSync(join(folder, "folder-"));
-
-/** Creates a project that contains the README's first program. */
-function createProject(): string {
-  const project = createFolder();
-  writeFileSync(join(project, "package.json"), '{ "name": "project" }');
-  writeFileSync(join(project, "lock.mjs"), readBlocks("README.md", "First lock")[0]!);
-  return project;
-}
-
-async function createClone(): Promise<string> {
-  const clone = createFolder();
-  await copyRepository(clone);
-  return clone;
-}
-
-const FIRST_LOCK = "No other process can hold report:daily now.\n";
+const { server, createFolder, createProject } = useProjects();
 
 it("the README's first program prints its line and ends, with the packed package", async () => {
   const cwd = await installAsReadmeSays("ioredis");
-  const env = { REDIS_URL: pool.servers[0]!.url };
+  const env = { REDIS_URL: server().url };
   const printed = await execute(process.execPath, ["lock.mjs"], { cwd, env });
   expect(printed).toEqual({ stdout: FIRST_LOCK, stderr: "" });
 });
@@ -87,11 +57,10 @@ it.each([
     const code = readPackageBlocks(name).find((block) => block.startsWith(`// ${file}\n`));
     // All seeds of the simulation would take ten seconds.
     writeFileSync(join(cwd, file), code!.replace("seed < 20", "seed < 1"));
-    const server = pool.servers[0]!;
-    await using rest = await restServer(server);
+    await using rest = await restServer(server());
     const env = {
-      REDIS_URL: server.url,
-      REDIS_URLS: server.url,
+      REDIS_URL: server().url,
+      REDIS_URLS: server().url,
       UPSTASH_REDIS_REST_URL: rest.url,
       UPSTASH_REDIS_REST_TOKEN: rest.token,
     };
@@ -103,62 +72,8 @@ it.each([
 it("after the installation in the README of cli, its command runs a program under a lock", async () => {
   const project = await installAsReadmeSays("cli");
   const [setNodes, command] = readPackageBlocks("cli")[1]!.split("\n");
-  const lines = `${setNodes!.replace(/=.*/, `=${pool.servers[0]!.url}`)}\n${command}`;
+  const lines = `${setNodes!.replace(/=.*/, `=${server().url}`)}\n${command}`;
   expect(await runLines(project, lines)).toBe("No other machine runs the backup now.\n");
-});
-
-it("Yarn 4 installs the packed file, and runs the README's first program and the command", async () => {
-  const project = createProject();
-  const program = createRequire(import.meta.url).resolve("@yarnpkg/cli-dist/bin/yarn.js");
-  const env = {
-    REDIS_URL: pool.servers[0]!.url,
-    YARN_ENABLE_TELEMETRY: "0",
-    YARN_GLOBAL_FOLDER: createFolder(),
-    YARN_NPM_REGISTRY_SERVER: await readRegistry(),
-  };
-  const yarn = (...args: string[]) => run(project, process.execPath, [program, ...args], env);
-  await yarn("add", archive, "ioredis");
-  expect(await yarn("node", "lock.mjs")).toBe(FIRST_LOCK);
-  const job = ["run", "--nodes", env.REDIS_URL, "job", "--", "echo", "locked"];
-  expect(await yarn("redlatch", ...job)).toBe("locked\n");
-});
-
-it("the global installation puts the command on the PATH", async () => {
-  const [command] = readBlocks("docs/installing.md", "The command");
-  const prefix = createFolder();
-  await runLines(dirname(archive), command!.replace("VERSION", version), {
-    npm_config_prefix: prefix,
-  });
-  expect(await run(folder, join(prefix, "bin/redlatch"), ["--version"])).toBe(`${version}\n`);
-});
-
-it("a linked clone fails with the messages that the manual quotes", async () => {
-  const clone = await createClone();
-  const manual = readDocument("docs/installing.md").replaceAll("\n", " ");
-  const [ofNpm, ofPnpm] = ["redlatch cannot be built yet", "Cannot find module"];
-  expect(manual).toContain(`"${ofNpm}"`);
-  await expect(run(createProject(), "npm", ["install", clone])).rejects.toThrow(ofNpm);
-
-  expect(manual).toContain(`"${ofPnpm}"`);
-  const project = createProject();
-  await run(project, "pnpm", ["add", "--prefer-offline", clone, "ioredis"]);
-  await expect(run(project, process.execPath, ["lock.mjs"])).rejects.toThrow(ofPnpm);
-});
-
-it("the recipe for CI runs the installed command, and downloads nothing if that is missing", async () => {
-  const [, command] = /run: (npx .*)/.exec(readDocument("docs/command-line.md"))!;
-  await using registry = await startRegistry(new Map([[repository, archive]]));
-  const project = createProject();
-  writeFileSync(join(project, "deploy.sh"), "#!/bin/sh\necho deployed\n", { mode: 0o755 });
-  const env = { CI: "true", REDLATCH_NODES: pool.servers[0]!.url };
-
-  // Without the settings and the cache of this machine's user, and with a registry that has the name.
-  const newJob = { ...env, HOME: createFolder(), npm_config_registry: registry.url };
-  await expect(runLines(project, command!, newJob)).rejects.toThrow("npx canceled");
-  expect(registry.requests).not.toContain("/redlatch.tgz");
-
-  await run(project, "npm", ["install", "--save-dev", archive]);
-  expect(await runLines(project, command!, env)).toBe("deployed\n");
 });
 
 it("no document or help text runs the command in a form that could download it", async () => {
@@ -189,7 +104,7 @@ it("the scheduled job calls its URL outside the repository", async () => {
   const { project, start } = await copyExample("node-cron");
   await using endpoint = await Endpoint.start();
   using _replica = startCommand(project, start, {
-    REDIS_URLS: pool.servers[0]!.url,
+    REDIS_URLS: server().url,
     SCHEDULE: "* * * * * *",
     JOB_URL: endpoint.url,
   });
@@ -198,7 +113,7 @@ it("the scheduled job calls its URL outside the repository", async () => {
 
 it("the Worker forwards a webhook once outside the repository", async () => {
   const { project, start } = await copyExample("cloudflare-worker");
-  await using database = await restServer(pool.servers[0]!);
+  await using database = await restServer(server());
   await using target = await Target.start();
   const variables = [
     `UPSTASH_URLS=${database.url}`,
@@ -233,7 +148,7 @@ it("the service for Deno reserves seats outside the repository", async () => {
   const bin = join(createFolder(), "bin");
   mkdirSync(bin);
   symlinkSync(deno.trim(), join(bin, "deno"));
-  const { url } = pool.servers[0]!;
+  const { url } = server();
   const port = await freePort();
   using _service = startCommand(project, start, {
     PATH: bin + delimiter + process.env["PATH"],
@@ -248,20 +163,4 @@ it("the service for Deno reserves seats outside the repository", async () => {
   await expect.poll(async () => (await fetch(show)).status).toBe(200);
   const response = await fetch(`${show}/reservations`, { method: "POST", body: '{ "seats": 2 }' });
   expect(await response.json()).toMatchObject({ show: "hamlet", seats: 2, left: 98 });
-});
-
-it("the commands that deploy the Worker run in a clone that was installed but not built", async () => {
-  const clone = await createClone();
-  const needed = ["redlatch", "@redlatch/scripts", "@redlatch/app-cloudflare-worker..."];
-  const filters = needed.map((name) => `--filter=${name}`);
-  await run(clone, "pnpm", ["install", "--frozen-lockfile", "--prefer-offline", ...filters]);
-
-  const [commands] = readBlocks("apps/cloudflare-worker/README.md", "Deploy it");
-  const [putSecret, deploy] = commands!.trim().split("\n");
-  const app = join(clone, "apps/cloudflare-worker");
-  const env = { WRANGLER_SEND_METRICS: "false", TURBO_TELEMETRY_DISABLED: "1" };
-  // Without the added options, both commands need an account.
-  expect(await runLines(app, `${putSecret} --help`, env)).toContain("wrangler secret put <key>");
-  await runLines(app, `${deploy} --dry-run --outdir=upload`, env);
-  expect(readdirSync(join(app, "upload"))).toContain("worker.js");
 });

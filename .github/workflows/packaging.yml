@@ -1,0 +1,21 @@
+name: packaging
+
+on:
+  workflow_call: # by release.yml for each push to main, and by nightly.yml
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  packaging:
+    name: npm run test:packaging
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 20
+          package-manager-cache: false
+      - run: npm run test:packaging

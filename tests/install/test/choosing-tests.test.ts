@@ -1,0 +1,55 @@
+import { existsSync } from "node:fs";
+import { join, relative } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect, it } from "vitest";
+import { repository } from "../src/repository.ts";
+import { run } from "../src/run.ts";
+
+// packaging/one-clone.test.ts runs `npm test` itself with such arguments.
+
+const { namesFiles, listFiles } = await import(
+  pathToFileURL(join(repository, "scripts/test-choice.mjs")).href
+);
+
+const list = (tier: string, ...args: string[]): string[] =>
+  listFiles(tier, args, { cwd: repository, env: process.env }).map(({ file }: { file: string }) =>
+    relative(repository, file),
+  );
+
+it.each([
+  ["--project ioredis", true],
+  ["--project=ioredis --bail 1", true],
+  ["--bail 1 cluster", true],
+  ["--bail 1", false],
+  ["--changed main", false],
+  ["-t cluster", false],
+])("`npm test -- %s` leaves the quick tier: %s", async (line, leaves) => {
+  expect(await namesFiles(line.split(" "))).toBe(leaves);
+});
+
+it("a file name chooses among all tests of the library, and among no others", () => {
+  const files = list("library", "test/cluster.test.ts", "tally.test.ts");
+  expect(files).toContain("packages/ioredis/test/cluster.test.ts");
+  expect(files).toContain("packages/core/test/tally.test.ts");
+  expect(files).not.toContain("apps/playground/test/cluster.test.ts");
+});
+
+it("every test file is in exactly one tier", async () => {
+  const listed = ["ls-files", "--cached", "--others", "--exclude-standard", "*.test.ts"];
+  const known = (await run(repository, "git", listed)).trim().split("\n");
+  const files = known.filter((file) => existsSync(join(repository, file)));
+  const inTiers = ["quick", "full", "packaging"].flatMap((tier) => list(tier));
+  expect(inTiers.sort()).toEqual(files.sort());
+});
+
+it("a change to the core chooses the tests that import it, although other runs import a bundle", async () => {
+  const program = `
+    import { createVitest } from "vitest/node";
+    const related = ["packages/core/src/base/tally.ts"];
+    const vitest = await createVitest("test", { related, project: "reentrant", watch: false });
+    console.log((await vitest.getRelevantTestSpecifications()).map(({ moduleId }) => moduleId).join());
+    await vitest.close();`;
+  const args = ["--input-type=module", "--eval", program];
+  const chosen = await run(repository, process.execPath, args, { REDLATCH_TIER: "library" });
+  expect(chosen).toContain("packages/reentrant/test/reentrant.test.ts");
+});

@@ -1,0 +1,79 @@
+import { createRequire } from "node:module";
+import { beforeAll, expect, inject, it } from "vitest";
+import { packageManagers } from "../../src/package-managers.ts";
+import { FIRST_LOCK, useProjects } from "../../src/projects.ts";
+import { commitBuild, readJson, version } from "../../src/repository.ts";
+import { readRegistry, run } from "../../src/run.ts";
+
+const archive = inject("archive");
+const {
+  server,
+  createClone,
+  createFolder,
+  createProject,
+  installFromGit,
+  expectInstalled,
+  expectAllProgramsWork,
+} = useProjects();
+let clone: string;
+
+beforeAll(async () => {
+  clone = await createClone();
+  await commitBuild(clone);
+});
+
+it("the README's command installs from git with npm 10", async () => {
+  await expectInstalled(await installFromGit(10, clone));
+});
+
+it.each(["pnpm", "yarn"] as const)("%s installs from git", async (name) => {
+  const project = createProject();
+  await packageManagers[name](project, [`git+file://${clone}`, "ioredis"]);
+  await expectInstalled(project);
+});
+
+it.each(Object.entries(packageManagers))(
+  "%s installs the branch with built files",
+  async (_, install) => {
+    const project = createProject();
+    await install(project, [`git+file://${clone}#built`, "ioredis"]);
+    await expectInstalled(project);
+  },
+);
+
+it.each(["pnpm", "yarn"] as const)(
+  "%s installs the packed file, and programs of all kinds take a lock",
+  async (name) => {
+    const project = createProject();
+    await packageManagers[name](project, [archive, "ioredis"]);
+    await expectInstalled(project);
+    await expectAllProgramsWork(project);
+  },
+);
+
+it("Yarn 4 installs the packed file, and runs the README's first program and the command", async () => {
+  const project = createProject();
+  const program = createRequire(import.meta.url).resolve("@yarnpkg/cli-dist/bin/yarn.js");
+  const env = {
+    REDIS_URL: server().url,
+    YARN_ENABLE_TELEMETRY: "0",
+    YARN_GLOBAL_FOLDER: createFolder(),
+    YARN_NPM_REGISTRY_SERVER: await readRegistry(),
+  };
+  const yarn = (...args: string[]) => run(project, process.execPath, [program, ...args], env);
+  await yarn("add", archive, "ioredis");
+  expect(await yarn("node", "lock.mjs")).toBe(FIRST_LOCK);
+  const job = ["run", "--nodes", env.REDIS_URL, "job", "--", "echo", "locked"];
+  expect(await yarn("redlatch", ...job)).toBe("locked\n");
+});
+
+it.each([
+  { redis: "4.7.0", ioredis: "4.28.5" },
+  { redis: "5.8.0", "@upstash/redis": "1.19.3", "@opentelemetry/api": "1.1.0" },
+])("npm accepts the package beside %j", async (dependencies) => {
+  const project = createProject(dependencies);
+  await run(project, "npm", ["install", "--package-lock-only", "--strict-peer-deps", archive]);
+  const { packages } = readJson(project, "package-lock.json");
+  expect(packages["node_modules/redlatch"].version).toBe(version);
+  expect(packages["node_modules/redis"].version).toBe(dependencies.redis);
+});
