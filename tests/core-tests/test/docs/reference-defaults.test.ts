@@ -20,7 +20,8 @@ const documented = new Map(
 /** Writes a value as the reference does. */
 function format(value: unknown): string {
   if (value === undefined) return "none";
-  return typeof value === "string" ? `\`"${value}"\`` : value!.toLocaleString("en");
+  if (typeof value === "number") return value.toLocaleString("en");
+  return typeof value === "string" ? `\`"${value}"\`` : String(value);
 }
 
 /** The settings do not contain these defaults as one value. So these functions find out what the code does. */
@@ -67,7 +68,7 @@ const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
     const timeoutMs = (node: RedisNode, ttlMs: number) =>
       roundTimeoutMs([node], resolveOptions({ ttlMs }));
     const upstash = upstashNode(new Redis({ url: "http://127.0.0.1:1", token: "unused" }));
-    const [plain] = new Deployment(1).servers as [RedisNode];
+    const plain = new Deployment(1).servers[0]!;
     const ofUpstash = format(timeoutMs(upstash, 10_000));
     const divisor = 15_000 / timeoutMs(plain, 15_000);
     const [least, most] = [4_000, 3_600_000].map((ttlMs) => format(timeoutMs(plain, ttlMs)));
