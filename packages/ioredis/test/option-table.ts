@@ -13,6 +13,7 @@ type Table<Name extends string> = Readonly<Record<Name, OptionDecision>>;
 
 const inherited = (value: unknown): OptionDecision => ({ inherited: value });
 const overridden = (value: unknown): OptionDecision => ({ overridden: value });
+/** @param file - A test in this folder, or with `adapters/` one that all drivers share. */
 const seeTest = (file: string): OptionDecision => ({ seeTest: file });
 
 class Connector {
@@ -47,8 +48,8 @@ export const SENTINEL_OPTIONS = {
   updateSentinels: inherited(false),
   name: seeTest("sentinel"),
   sentinels: seeTest("sentinel"),
-  enableTLSForSentinelMode: seeTest("tls-handshake"),
-  sentinelTLS: seeTest("tls-handshake"),
+  enableTLSForSentinelMode: inherited(true),
+  sentinelTLS: seeTest("adapters/tls-handshake"),
 } as const;
 
 /** The other options of a client. Those of a Cluster's `redisOptions` are the same. */
@@ -59,15 +60,15 @@ export const CLIENT_OPTIONS: Table<
   host: inherited("127.0.0.1"),
   port: seeTest("connection"),
   path: seeTest("name"),
-  tls: seeTest("connection"),
+  tls: seeTest("adapters/every-client"),
   family: inherited(4),
   familyFallback: inherited({ enabled: false }),
   Connector: inherited(Connector),
   keepAlive: inherited(1_000),
   noDelay: inherited(false),
-  username: seeTest("select-and-auth"),
-  password: seeTest("select-and-auth"),
-  db: seeTest("database"),
+  username: seeTest("adapters/select-and-auth"),
+  password: seeTest("adapters/select-and-auth"),
+  db: seeTest("adapters/connection"),
   keyPrefix: inherited("app:"),
   readOnly: seeTest("wrong-client"),
 

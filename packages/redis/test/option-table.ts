@@ -11,6 +11,7 @@ const inherited = (value: unknown): OptionDecision => ({ inherited: value });
 const overridden = (value: unknown): OptionDecision => ({ overridden: value });
 /** An option of a pool, cluster or sentinel stays with the driver, and reaches the adapter only through its clients. */
 const ofDriver = inherited;
+/** @param file - A test in this folder, or with `adapters/` one that all drivers share. */
 const seeTest = (file: string): OptionDecision => ({ seeTest: file });
 
 /** node-redis sets it by itself, for clients that the tests of pools, clusters and sentinels duplicate. */
@@ -29,10 +30,10 @@ const credentialsProvider = {
 
 export const CLIENT_OPTIONS: Table<redis6.RedisClientOptions, redis5.RedisClientOptions> = {
   // How to reach the server, and who we are there.
-  url: seeTest("connection"),
+  url: seeTest("adapters/connection"),
   socket: seeTest("options"),
-  username: seeTest("select-and-auth"),
-  password: seeTest("select-and-auth"),
+  username: seeTest("adapters/select-and-auth"),
+  password: seeTest("adapters/select-and-auth"),
   credentialsProvider: inherited(credentialsProvider),
   database: inherited(3),
   readonly: seeTest("wrong-client"),
@@ -77,7 +78,7 @@ export const SOCKET_OPTIONS: Table<
   OwnSocketOptions<redis6.RedisClientOptions> & Record<"localPort" | "noDelay" | "lookup", unknown>,
   OwnSocketOptions<redis5.RedisClientOptions>
 > = {
-  tls: seeTest("tls"),
+  tls: seeTest("adapters/every-client"),
   connectTimeout: inherited(60_000),
   noDelay: inherited(false),
   lookup: inherited(lookup),
