@@ -16,6 +16,7 @@ import { closing, drivers, getLockDriver, send } from "./drivers.ts";
 
 const INCREMENT = "return redis.call('INCR', KEYS[1])";
 const LOOK = "return redis.call('GET', KEYS[1]) or ''";
+const WHO = "return KEYS[1]";
 /** Enough to fall on every master. */
 const KEYS = Array.from({ length: 30 }, (_, index) => `lock:${index}`);
 
@@ -97,6 +98,14 @@ describe.each(drivers)("a Cluster of $driver", ({ Cluster }) => {
       await redlock.close();
     },
   );
+
+  it("with minReplicas and a keyPrefix, a script goes to the master of the prefixed key", async () => {
+    const { client } = make({ keyPrefix: "app:" });
+    const node = ioredisNode(client, { minReplicas: 1, timeoutMs: 30_000 });
+    const replies = await Promise.all(KEYS.map((key) => send(node, ["EVAL", WHO, "1", key])));
+    expect(replies).toEqual(KEYS.map((key) => `app:${key}`));
+    expect(await statistics(masters, "errorstats")).not.toContain("MOVED");
+  });
 
   it("ioredis by itself would read from replicas (the trap)", async () => {
     const { client } = make({ scaleReads: "slave" });
