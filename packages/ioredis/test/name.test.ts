@@ -80,6 +80,12 @@ describe.each(drivers)("the name of a node over $driver", ({ Redis, Cluster }) =
 
   it.each<[Options, Options]>([
     [{ path: "/run/redis/1" }, { path: "/run/redis/2" }],
+    [{ host: "a" }, { host: "b" }],
+    [{ port: 7000 }, { port: 7001 }],
+    [
+      { name: "orders", sentinels: [{ host: "s" }] },
+      { name: "billing", sentinels: [{ host: "s" }] },
+    ],
     [
       { host: "a", tls: { servername: "b" } },
       { host: "a", tls: { servername: "c" } },
@@ -93,6 +99,11 @@ describe.each(drivers)("the name of a node over $driver", ({ Redis, Cluster }) =
       ioredisNode(closing(new Redis({ ...options, lazyConnect })), { name: `eu-${index}` }),
     );
     expect(() => new Redlock(nodes)).not.toThrow();
+  });
+
+  it("separate Clusters are accepted", () => {
+    const clusters = ["a", "b"].map((host) => closing(new Cluster([{ host }], { lazyConnect })));
+    expect(() => new Redlock(clusters.map((cluster) => ioredisNode(cluster)))).not.toThrow();
   });
 
   it("a node passes its client and its timeout to the core", () => {

@@ -99,6 +99,18 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     expect(() => new Redlock(nodes)).not.toThrow();
   });
 
+  it("separate servers, pools and clusters are accepted", () => {
+    const clients = [
+      ...["redis://a:7000", "redis://a:7001", "redis://b:7000"].map((url) => createClient({ url })),
+      ...["/run/redis/1", "/run/redis/2"].map((path) =>
+        createClient({ socket: { path } as never }),
+      ),
+      ...["redis://c", "redis://d"].map((url) => createClientPool({ url })),
+      ...["redis://e", "redis://f"].map((url) => createCluster({ rootNodes: [{ url }] })),
+    ];
+    expect(() => new Redlock(clients.map((client) => nodeRedisNode(client)))).not.toThrow();
+  });
+
   it("a node passes its client and its timeout to the core", () => {
     const client = createClient();
     expect(nodeRedisNode(client, { timeoutMs: 250 })).toMatchObject({ timeoutMs: 250 });
