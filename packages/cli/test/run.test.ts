@@ -39,17 +39,26 @@ it("run passes the arguments, the fencing token and the exit code, is silent, an
     await server.command("ACL", "SETUSER", "app", "on", ">s3cret", ...permissions);
   }
   const nodes = locks.environment["REDLATCH_NODES"]!.replaceAll("//:", "//app:");
-  const print = "console.log(process.argv.slice(1), process.env); process.exitCode = 3";
+  // A failure shows this output, so it must not contain other variables: they may hold secrets of the machine.
+  const print = `
+    const { REDLATCH_RESOURCE: resource, REDLATCH_FENCING_TOKEN: token } = process.env;
+    const withPassword = Object.entries(process.env)
+      .filter((variable) => variable.join("=").includes("s3cret"))
+      .map(([name]) => name);
+    console.log(JSON.stringify({ args: process.argv.slice(1), resource, token, withPassword }));
+    process.exitCode = 3;`;
   const { said, closed } = startRedlatch(
     ["run", "job", "--ttl", "20s", "--", "node", "-e", print, "a b", "-v", "--"],
     { REDLATCH_NODES: nodes },
   );
   expect(await closed).toEqual([3, null]);
   expect(said.stderr).toBe("");
-  expect(said.stdout).toContain("[ 'a b', '-v', '--' ]");
-  expect(said.stdout).toContain("REDLATCH_RESOURCE: 'job'");
-  expect(said.stdout).toMatch(/REDLATCH_FENCING_TOKEN: '\d+'/);
-  expect(said.stdout).not.toContain("s3cret");
+  expect(JSON.parse(said.stdout)).toEqual({
+    args: ["a b", "-v", "--"],
+    resource: "job",
+    token: expect.stringMatching(/^\d+$/),
+    withPassword: [],
+  });
   expect((await locks.redlock.inspect("job")).verdict).toBe("free");
 });
 
