@@ -1,45 +1,20 @@
 import { type Command, defineNode, type RedisNode, Redlock } from "@redlatch/core";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { supervisedNode } from "../src/index.ts";
 import {
-  type ConnectContext,
-  type OpenConnection,
-  type SupervisedNodeOptions,
-  supervisedNode,
-} from "../src/index.ts";
+  type Attempt,
+  createConnection,
+  createFailingNode,
+  createNode,
+  never,
+  pass,
+  send,
+} from "./fake-node.ts";
 
 // The tests with real servers are in tests/core-tests/test/adapters.
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
-
-const pass = (ms = 0) => vi.advanceTimersByTimeAsync(ms);
-const never = () => new Promise<never>(() => {});
-
-/** Resolves with the reply or the error. */
-const send = (node: RedisNode, command: Command = ["GET", "a"]): Promise<unknown> =>
-  node.send(command, { key: "a", signal: new AbortController().signal }).catch((error) => error);
-
-const createConnection = () => ({
-  send: vi.fn(async (_command: Command, _options: object): Promise<unknown> => 1),
-  subscribe: vi.fn(async (_channel: string) => {}),
-  close: vi.fn(),
-});
-
-/** Creates a node whose connections answer each command with 1, and lists its attempts to connect. */
-function createNode(
-  finish: (attempt: Attempt) => unknown = ({ connection }) => connection,
-  options?: SupervisedNodeOptions,
-) {
-  const attempts: Attempt[] = [];
-  const open = (context: ConnectContext) => {
-    const attempt = { ...context, connection: createConnection() };
-    attempts.push(attempt);
-    return finish(attempt);
-  };
-  return { node: supervisedNode("cache", open as OpenConnection, options), attempts };
-}
-
-type Attempt = ConnectContext & { readonly connection: ReturnType<typeof createConnection> };
 
 /** Tries to get a lock, and returns the message of the failure. */
 async function readFailure(node: RedisNode): Promise<string> {
@@ -228,16 +203,6 @@ it.each([
     expect(connection.send).toHaveBeenCalledTimes(2);
   },
 );
-
-/** Opens a node's first connection, on which every command then fails with `message`. It never calls onClose. */
-async function createFailingNode(message: string, options?: SupervisedNodeOptions) {
-  const { node, attempts } = createNode(undefined, options);
-  await send(node);
-  const { connection } = attempts[0] as Attempt;
-  connection.send.mockClear().mockImplementation(() => Promise.reject(new Error(message)));
-  const listSent = () => connection.send.mock.calls.map(([[name]]) => name);
-  return { node, attempts, connection, listSent };
-}
 
 it.each([
   "Connection is closed.",
