@@ -32,11 +32,11 @@ export function decideVerdict(tally: Tally): "won" | "lost" | undefined {
 }
 
 /**
- * Whether suspected nodes that were skipped have to be asked, because too few of the others have answered. Undefined
- * until all others have voted. If these have split the vote, another attempt is faster than a node that hangs, and the
- * competitors do not have to wait for this one.
+ * Whether an attempt needs the suspected nodes, because too few of the others have answered. Undefined until all others
+ * have voted. If these have split the vote, another attempt is faster than a node that hangs, and the competitors do not
+ * have to wait for this one.
  *
- * @param skipped - The number of skipped nodes.
+ * @param skipped - The number of suspected nodes.
  */
 export function needsSkippedNodes(tally: Tally, skipped: number): boolean | undefined {
   const quorum = quorumSize(tally.nodes);

@@ -47,14 +47,18 @@ export interface FailedVote {
   readonly outcome: "failed";
   readonly cause: Error;
   /**
-   * Why the node is silent. `timeout`: it has not answered in time. `skipped`: it was not asked, because its last
-   * commands have timed out or it has no keys. `cancelled`: a Worker no longer needed its answer. Absent if the node or
-   * its driver has answered with an error.
+   * Why the node is silent. `timeout`: it has not answered in time. `skipped`: Redlatch has not waited for it because its
+   * last commands have timed out, or has not asked it because it has no keys. `cancelled`: a Worker no longer needed its
+   * answer. Absent if the node or its driver has answered with an error.
    */
   readonly reason?: "timeout" | "skipped" | "cancelled";
   /** With `restartGuard`, if the node may have forgotten locks: how long it abstains, in milliseconds. */
   readonly quarantinedMs?: number;
 }
+
+/** Whether a round has not asked the node, or has not waited for it. */
+export const isSkipped = (vote: Vote): boolean =>
+  vote.outcome === "failed" && vote.reason === "skipped";
 
 /** The answer of one node. */
 export type Vote = GrantedVote | DeniedVote | FailedVote;

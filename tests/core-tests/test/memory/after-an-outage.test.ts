@@ -164,9 +164,7 @@ describe.each([
       expect(keysAfter).toEqual(expected.keysAfter);
       expect(tookMs).toBeLessThanOrEqual(expected.tookMs);
       expected.scripts.forEach((usual, index) => {
-        // The repair takes the place of the attempt, so only the probe is extra.
-        const probes = index < failing ? 1 : 0;
-        expect(scripts[index]).toBeLessThanOrEqual(usual + probes);
+        expect(scripts[index]).toBeLessThanOrEqual(usual);
       });
     });
   });
