@@ -46,7 +46,7 @@ export class OrderedNode implements RedisNode {
   #generation = 0;
   /** Whether the holder has sent nothing since its last removal, so that another one cannot delete a lock. */
   #endsWithRemoval = false;
-  /** Resolves when later commands may be written. Undefined if they may. */
+  /** Resolves when the removals have ended and the earlier commands are written. Undefined if that is so. */
   #barrier: Promise<unknown> | undefined;
 
   constructor(node: RedisNode, lockTimeoutMs: number) {
@@ -71,8 +71,7 @@ export class OrderedNode implements RedisNode {
     const write: Write = () => this.#node.send(command, options);
     this.#endsWithRemoval = isRemoval(command);
     if (this.#endsWithRemoval) return this.#remove(write);
-    const turn = isAttempt(command) ? this.#waitToAttempt(options) : this.#barrier;
-    const answer = turn?.then(write) ?? write();
+    const answer = isAttempt(command) ? this.#attempt(write, options) : this.#writeInOrder(write);
     const commands = this.#unanswered.add(answer);
     const forget = (): unknown => commands.delete(answer);
     answer.then(forget, forget);
@@ -80,14 +79,28 @@ export class OrderedNode implements RedisNode {
   }
 
   /**
-   * Always takes a microtask, so that tasks that begin together prepare their attempts first, and then write them back to
+   * Never writes at once, so that tasks that begin together prepare their attempts first, and then write them back to
    * back. A write costs more CPU time if the server has gone to sleep since the last one.
    */
-  async #waitToAttempt(options: SendOptions): Promise<void> {
-    if (!this.#barrier) return;
-    await this.#barrier;
-    // The attempt has been undone or released meanwhile, so nothing would remove its keys.
-    if (options.signal.aborted) throw options.signal.reason;
+  #attempt(write: Write, options: SendOptions): Promise<unknown> {
+    if (!this.#barrier) return this.#writeAfter(Promise.resolve(), write);
+    return this.#writeAfter(this.#barrier, () => {
+      // The attempt has been undone or released meanwhile, so nothing would remove its keys.
+      if (options.signal.aborted) throw options.signal.reason;
+      return write();
+    });
+  }
+
+  #writeInOrder(write: Write): Promise<unknown> {
+    return this.#barrier ? this.#writeAfter(this.#barrier, write) : write();
+  }
+
+  /** Writes a command when its turn has come, and holds back later commands until then. */
+  #writeAfter(turn: Promise<unknown>, write: Write): Promise<unknown> {
+    // A promise runs its callbacks in the order in which they were added, so the write precedes the new barrier's end.
+    const answer = turn.then(write);
+    this.#holdBackUntil(turn);
+    return answer;
   }
 
   #remove(write: Write): Promise<unknown> {
