@@ -103,3 +103,28 @@ it("a rival whose majority includes the hung server counts as the holder", async
   world.servers[2]!.hang();
   expect(await world.clock.runUntil(world.redlock().tryAcquire("a"), 1_000)).toBeNull();
 });
+
+it.each(["lock", "permit", "writer"] as const)(
+  "after one denial beside a dead server, a try for a %s frees the far server without waiting for its answer",
+  async (kind) => {
+    const world = new Deployment(3);
+    const [, far, dead] = world.servers;
+    await world.run(createLock(kind, world.redlock()).acquire());
+    await world.clock.advance(10);
+    // A competitor has the near server, and is about to ask the far one.
+    far!.flush();
+    dead!.kill();
+    world.roundTripsMs[1] = 100;
+    const sentMs: number[] = [];
+    const redlock = world.redlock({ onNodeListMismatch: "ignore" }, (node) => ({
+      ...node,
+      send(command, options) {
+        if (node.name === far!.name) sentMs.push(world.clock.now);
+        return node.send(command, options);
+      },
+    }));
+    await world.run(createLock(kind, redlock).tryUsing(() => {}));
+    const [attemptMs, undoMs] = sentMs;
+    expect(undoMs! - attemptMs!).toBeLessThan(10);
+  },
+);

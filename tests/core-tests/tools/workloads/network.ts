@@ -35,10 +35,15 @@ export class Network {
     this.#roundTripsMs = roundTripsMs;
   }
 
-  /** The nodes of a new process. */
-  connect(transport: Transport): RedisNode[] {
+  /**
+   * The nodes of a new process.
+   *
+   * @param roundTripsMs - Its own round trips, if it runs in another region than most.
+   */
+  connect(transport: Transport, roundTripsMs: readonly number[] = this.#roundTripsMs): RedisNode[] {
     return this.servers.map((server, index) => {
-      const createWire = (): Wire => this.#createWire(index, transport === "connection");
+      const createWire = (): Wire =>
+        this.#createWire(roundTripsMs[index] as number, transport === "connection");
       return transport === "connection"
         ? this.#openConnection(server, createWire)
         : this.#sendRequests(server, createWire);
@@ -107,11 +112,11 @@ export class Network {
     for (const word of command) this.traffic.bytes += word.length;
   }
 
-  #createWire(server: number, isOrdered: boolean): Wire {
+  #createWire(roundTripMs: number, isOrdered: boolean): Wire {
     const clock = this.#clock;
     let lastArrivalMs = 0;
     return () => {
-      const tripMs = (this.#roundTripsMs[server] as number) * this.#chance.between(0.4, 0.6);
+      const tripMs = roundTripMs * this.#chance.between(0.4, 0.6);
       const arrivalMs = clock.now + tripMs + this.#nextDelayMs;
       this.#nextDelayMs = 0;
       lastArrivalMs = isOrdered ? Math.max(arrivalMs, lastArrivalMs + 0.002) : arrivalMs;

@@ -52,9 +52,10 @@ export class World {
     this.#chanceOfCore = new Chance(seed, "core");
   }
 
-  /** Starts a process, or a request of the Worker. */
-  start(options: RedlockOptions = {}): Redlock {
-    const nodes = this.network.connect(this.#client === "subscribers" ? "connection" : "requests");
+  /** Starts a process, or a request of the Worker. It may have round trips of its own. */
+  start(options: RedlockOptions = {}, roundTripsMs?: readonly number[]): Redlock {
+    const transport = this.#client === "subscribers" ? "connection" : "requests";
+    const nodes = this.network.connect(transport, roundTripsMs);
     const random = {
       uniform: () => this.#chanceOfCore.uniform(),
       token: () => String(++this.#tokens).padStart(TOKEN_LENGTH, "t"),

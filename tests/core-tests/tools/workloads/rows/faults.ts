@@ -1,5 +1,20 @@
+import type { Redlock } from "@redlatch/core";
 import { around, loop, plainLock, times } from "../loads.ts";
-import type { Workload } from "../world.ts";
+import type { Lock, Workload, World } from "../world.ts";
+
+/** All machines try a job within 100 ms. They count as one call, which is refused if none of them runs the job. */
+const scheduledJob =
+  (world: World, machines: readonly Redlock[], job: string): Lock =>
+  async (work) => {
+    const tryJob = async (machine: Redlock, delayMs: number) => {
+      await world.sleep(delayMs);
+      return machine.tryUsing(job, { minHoldMs: 30_000 }, work);
+    };
+    const results = await Promise.all(
+      machines.map((machine) => tryJob(machine, world.chance.between(0, 100))),
+    );
+    if (!results.some(({ ran }) => ran)) throw new world.core.ResourceHeldError([job]);
+  };
 
 export const FAULTS: readonly Workload[] = [
   {
@@ -21,6 +36,17 @@ export const FAULTS: readonly Workload[] = [
       world.network.servers[0]?.hang();
       const tasks = times(6, () => plainLock(world.start()));
       return loop(world, tasks, 10, around(world, 20));
+    },
+  },
+  {
+    name: "6 machines in two regions try a job, and the third region is down",
+    clients: ["subscribers"],
+    roundTripsMs: [1, 70, 1],
+    async run(world) {
+      world.network.servers[2]?.kill();
+      const machines = times(6, (index) => world.start({}, index % 2 ? [1, 70, 1] : [70, 1, 1]));
+      for (let tick = 0; tick < 60; tick++)
+        await world.call(scheduledJob(world, machines, `job:${tick}`));
     },
   },
 ];
