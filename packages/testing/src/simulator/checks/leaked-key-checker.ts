@@ -49,6 +49,8 @@ export class LeakedKeyChecker {
   #allowedUntilMs(attempt: Attempt, node: SimulatedNode, presence: Presence): number | undefined {
     const { overMs, owner } = attempt;
     if (overMs === undefined || owner.endedMs !== Infinity) return undefined;
+    // A release that has skipped a suspected node is repeated only after that node has answered again.
+    if (attempt.undo.get(node)?.isSkipped && !attempt.answered.has(node)) return undefined;
     const troubleMs = attempt.troubles.get(node) ?? 0;
     const quietMs = Math.max(overMs, presence.sinceMs, troubleMs, owner.lastStillEndMs);
     const againMs = quietMs + (quietMs - overMs) * 1.05 + 4.5 * this.#limitMs + 5;
