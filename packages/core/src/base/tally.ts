@@ -36,7 +36,7 @@ export function decideVerdict(tally: Tally): "won" | "lost" | undefined {
  * have voted. If these have split the vote, another attempt is faster than a node that hangs, and the competitors do not
  * have to wait for this one.
  *
- * @param skipped - The number of suspected nodes.
+ * @param skipped - The number of suspected nodes that have not voted.
  */
 export function needsSkippedNodes(tally: Tally, skipped: number): boolean | undefined {
   const quorum = quorumSize(tally.nodes);

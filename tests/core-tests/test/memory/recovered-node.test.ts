@@ -179,3 +179,16 @@ it.each([
   expect(setup.keys()).toHaveLength(3);
   await setup.release(lease);
 });
+
+it("the early denial of one recovered node does not cost an attempt the grant of another", async () => {
+  const setup = createSetup(5);
+  const redlock = await suspecting(setup, [0, 1]);
+  setup.occupy([0]);
+  setup.node(0).fault = undefined;
+  setup.node(1).fault = slowReply(setup.clock, 10);
+  setup.node(4).fault = slowReply(setup.clock, 20);
+  const lease = await setup.run(redlock.acquire("a", { waitMs: 0 }));
+  expect(lease.votes.map(({ node }) => node)).toEqual(["node-1", "node-2", "node-3", "node-4"]);
+  await setup.clock.advance(20);
+  await setup.release(lease);
+});

@@ -49,8 +49,9 @@ export class LeakedKeyChecker {
   #allowedUntilMs(attempt: Attempt, node: SimulatedNode, presence: Presence): number | undefined {
     const { overMs, owner } = attempt;
     if (overMs === undefined || owner.endedMs !== Infinity) return undefined;
-    // A release that has skipped a suspected node is repeated only after that node has answered again.
-    if (attempt.undo.get(node)?.isSkipped && !attempt.answered.has(node)) return undefined;
+    // A suspected node that has not answered the holder gets no repeated release until it answers again.
+    const mayBeSilent = !attempt.answered.has(node) || attempt.isHandedOver;
+    if (attempt.undo.get(node)?.isSuspected && mayBeSilent) return undefined;
     const troubleMs = attempt.troubles.get(node) ?? 0;
     const quietMs = Math.max(overMs, presence.sinceMs, troubleMs, owner.lastStillEndMs);
     const againMs = quietMs + (quietMs - overMs) * 1.05 + 4.5 * this.#limitMs + 5;

@@ -11,8 +11,8 @@ interface Undo {
    */
   readonly messages: Set<Message>;
   readonly sentMs: number;
-  /** Whether the sender may not have waited for it, because it suspects the node, which has not answered the attempt. */
-  readonly isSkipped: boolean;
+  /** Whether the sender may suspect the node, so that it may not wait for the answer. */
+  readonly isSuspected: boolean;
   /** Whether the node was sent another release, so that the text of the script may belong to either. */
   isRepeated: boolean;
   /** What the sender has learned about it in time. */
