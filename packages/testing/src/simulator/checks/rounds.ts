@@ -96,13 +96,13 @@ export class Rounds {
     const mayBeUnsent =
       process.hasUnsentAttempt && votes.every(({ outcome }) => outcome === "failed");
     if (!attempt || others.length > 0 || mayBeUnsent) {
-      // Those that all nodes have refused get no undo.
-      for (const each of candidates)
-        if (
-          each.answered.size - each.granted.size + each.abstaining.size + each.errors.size >
-          this.#tooMany
-        )
-          this.abandon(each);
+      // An attempt gets no undo if all nodes have refused it, or if it has timed out before the others were sent it.
+      for (const each of candidates) {
+        const against =
+          each.answered.size - each.granted.size + each.abstaining.size + each.errors.size;
+        const isOverdue = this.#world.nowMs >= each.startedMs + this.#limitMs * 0.9;
+        if (against > this.#tooMany || isOverdue) this.abandon(each);
+      }
       return candidates.length > 0;
     }
     this.#undecided.delete(attempt);
