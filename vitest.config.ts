@@ -74,10 +74,12 @@ const QUICK: Readonly<Record<string, readonly string[]>> = {
   ioredis: ["!(cluster|sentinel)"],
   redis: ["!(cluster|sentinel)"],
   upstash: ["*"],
-  redlock: ["scenarios"],
-  "redlock-4": ["scenarios"],
-  "redis-semaphore": ["scenarios"],
-  cli: ["run"],
+  bun: ["*"],
+  "drop-in": ["{attempt,holding,lease,retry,server-list,settings,tie,timing}"],
+  redlock: ["{lock,scenarios,settings,using}"],
+  "redlock-4": ["{callbacks,lock,options,scenarios}"],
+  "redis-semaphore": ["{command-order,identifier,members,refresh,scenarios,split-vote,waiting}"],
+  cli: ["run", "supervision/*"],
   reentrant: ["*"],
 };
 
