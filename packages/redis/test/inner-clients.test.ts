@@ -182,7 +182,8 @@ it("a sentinel's node is known by its master's address, unless the user has name
   expect([unnamed.serverName, named.serverName]).toEqual(["127.0.0.1:1", undefined]);
 });
 
-const createHidingSentinel = () => Object.assign(new FakeSentinel(), { _execute: undefined });
+const createHidingSentinel = (): FakeSentinel =>
+  Object.assign(new FakeSentinel(), { _execute: undefined });
 
 it("a sentinel that hides its clients sends commands itself, to the master and without its type mapping", async () => {
   const sentinel = createHidingSentinel();
