@@ -47,16 +47,6 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     expect(new Set(names).size).toBe(3);
   });
 
-  it("pools get different names from two copies of the package", async () => {
-    const names = new Set<string>();
-    for (const url of ["redis://a", "redis://b"]) {
-      vi.resetModules();
-      const copy = await import("../src/index.ts");
-      names.add(copy.nodeRedisNode(createClientPool({ url })).name);
-    }
-    expect(names.size).toBe(2);
-  });
-
   it("a node's name is a number for a cluster that does not show it either", () => {
     const cluster = Object.create(createCluster({ rootNodes: [] }), { _options: {} });
     expect(nodeRedisNode(cluster).name).toMatch(/^node-redis-\d+$/);
@@ -117,4 +107,14 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     expect(nodeRedisNode(client).timeoutMs).toBeUndefined();
     expect(nodeRedisNode(client).client).toBe(client);
   });
+});
+
+it("pools get different names from two copies of the package", async () => {
+  const names = new Set<string>();
+  for (const url of ["redis://a", "redis://b"]) {
+    vi.resetModules();
+    const copy = await import("../src/index.ts");
+    names.add(copy.nodeRedisNode(drivers[0].createClientPool({ url })).name);
+  }
+  expect(names.size).toBe(2);
 });
