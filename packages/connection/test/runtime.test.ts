@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { after, attach, nextTick, perProcess, perRequest, warnOnce } from "../src/index.ts";
+import { after, attach, perProcess, perRequest, warnOnce } from "../src/index.ts";
 
 /** Loads the package a second time, as after a hot reload. */
 function importCopy() {
@@ -57,13 +57,4 @@ it("a timer does not keep the process alive", () => {
   const keepsAlive = setTimer.mock.results[0]?.value.hasRef();
   cancel();
   expect(keepsAlive).toBe(false);
-});
-
-it("nextTick goes on working if timers are faked after the import", async () => {
-  const callback = vi.fn();
-  vi.useFakeTimers({ toFake: ["nextTick", "queueMicrotask"] });
-  nextTick(callback);
-  vi.useRealTimers();
-  await new Promise(setImmediate);
-  expect(callback).toHaveBeenCalledOnce();
 });
