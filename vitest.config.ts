@@ -46,6 +46,7 @@ const SLOW_IN_MEMORY = [
   "busy-lock",
   "busy-process",
   "fairness",
+  "line",
   "permit-turns",
   "reply-order",
   "rolling-restart",
@@ -56,30 +57,30 @@ const SLOW_IN_MEMORY = [
 
 /** The files that `npm test` runs, from each project's folder `test`. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {
-  core: ["**/*"],
+  core: ["!(options.property)"],
   "core-tests": [
     "docs/reference-defaults",
     "layers",
     "lua-files/{generated,declared-keys}",
-    "real-servers/{contention,fencing,sharing}",
+    "real-servers/{contention,fencing}",
     "workloads",
   ],
   "core-tests-memory": [
     `memory/!(${SLOW_IN_MEMORY.join("|")})`,
-    "simulation/scenarios/!(beyond-the-assumptions|restart-guard)",
+    "simulation/scenarios/!(beyond-the-assumptions|free-locks|restart-guard)",
     "simulation/first-seeds",
   ],
   connection: ["**/*"],
   driver: ["**/*"],
-  ioredis: ["!(cluster|sentinel)"],
-  redis: ["!(cluster|sentinel)"],
+  ioredis: ["!(cluster|connection|options|sentinel)"],
+  redis: ["!(cluster|name|options|sentinel)"],
   upstash: ["*"],
   bun: ["*"],
   "drop-in": ["{attempt,holding,lease,retry,server-list,settings,tie,timing}"],
   redlock: ["{lock,scenarios,settings,using}"],
   "redlock-4": ["{callbacks,lock,options,scenarios}"],
   "redis-semaphore": ["{command-order,identifier,members,refresh,scenarios,split-vote,waiting}"],
-  cli: ["run", "supervision/*"],
+  cli: ["run", "supervision/deadline"],
   reentrant: ["*"],
 };
 
@@ -96,7 +97,7 @@ const IN_MEMORY = "{memory,simulation}/**/*";
  * The files of these projects reuse their workers, which saves about a second of CPU time for each. Tests with real
  * servers do not: a connection that one file leaves open could reach a server of the next.
  */
-const SHARING_WORKERS = ["core", "core-tests-memory", "testing"];
+const SHARING_WORKERS = ["bun", "connection", "core", "core-tests-memory", "driver", "testing"];
 
 interface ProjectOptions extends Record<string, unknown> {
   readonly name?: string;

@@ -19,6 +19,8 @@ const BUSY = [
   "simulation/fencing-search",
   "simulation/runner",
   "lua-54/lua-54",
+  "core/test/options.property",
+  "memory/line",
   "memory/after-an-outage",
   "memory/rolling-restart",
   "memory/permit-turns",

@@ -183,7 +183,7 @@ it("a sentinel's node is known by its master's address, unless the user has name
 });
 
 const createHidingSentinel = (): FakeSentinel =>
-  Object.assign(new FakeSentinel(), { _execute: undefined });
+  Object.defineProperty(new FakeSentinel(), "_execute", { value: undefined });
 
 it("a sentinel that hides its clients sends commands itself, to the master and without its type mapping", async () => {
   const sentinel = createHidingSentinel();

@@ -32,8 +32,8 @@ it("two denials from four nodes end the attempt, without waiting for the two nod
   const seen = setup.watch(redlock.acquire("a", { waitMs: 0 }));
   await setup.clock.settle();
   expect(attempts).toMatchObject([{ verdict: "lost", elapsedMs: 0 }]);
-  await setup.clock.advance(500);
   expect(setup.sent("release")).toHaveLength(2);
+  await setup.clock.advance(500);
   // Two denials are no quorum: nobody can tell that the resource is held.
   expect(seen).toMatchObject({ atMs: 500, error: { code: "QUORUM_UNREACHABLE" } });
 });

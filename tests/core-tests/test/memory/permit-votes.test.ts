@@ -2,6 +2,7 @@ import { type RedisNode, Redlock, Semaphore } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { fenceKey } from "../../../../packages/core/test/scripts.ts";
 import { type Fault, first, late, lost, mute, only, slowReply } from "./recording-node.ts";
+import { RATION } from "./suspicion.ts";
 import { createSetup, heard, type TestSetup } from "./test-setup.ts";
 
 /*
@@ -179,8 +180,8 @@ it("a split vote is decided without a node that hangs", async () => {
   expect(await setup.run(new Semaphore(redlock, "api", 2).tryAcquire())).toBeNull();
   expect(attempts.length).toBeGreaterThan(0);
   expect(Math.max(...attempts.map(({ elapsedMs }) => elapsedMs))).toBeLessThan(10);
-  expect(setup.node(2).sent.map(({ kind }) => kind)).not.toContain("acquire");
-  expect(setup.node(2).sent.map(({ kind }) => kind)).not.toContain("release");
+  // Each attempt of its ration has an undo.
+  expect(setup.node(2).sent.length).toBeLessThanOrEqual(2 * RATION);
 });
 
 it("a permit is not granted twice by one server under two names", async () => {

@@ -332,7 +332,8 @@ describe("one node has denied and one has failed", () => {
     setup.occupy(occupied);
     setup.node(1).fault = only("acquire", refused);
     setup.node(2).fault = only("acquire", createFault(setup.clock, 100));
-    await setup.failure(setup.redlock().acquire("a", { waitMs: 0 }));
+    // The call waits in line, but has time for only one attempt.
+    await setup.failure(setup.redlock().acquire("a", { waitMs: 50 }));
     await setup.clock.settle();
     return { setup, undos: setup.node(2).sent.filter(({ kind }) => kind === "release") };
   }
