@@ -192,3 +192,15 @@ it("the early denial of one recovered node does not cost an attempt the grant of
   await setup.clock.advance(20);
   await setup.release(lease);
 });
+
+it("a recovered node does not count as failed when a command from its outage is aborted", async () => {
+  const { setup, redlock, node } = await recover();
+  const failures = heard(redlock, "nodeFailed");
+  node.fault = ({ options: { signal } }) =>
+    new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
+  await setup.run(redlock.using("a", () => {}));
+  node.fault = undefined;
+  await setup.run(redlock.using("b", () => {}));
+  await setup.clock.advance(11_000);
+  expect(failures).toEqual([]);
+});

@@ -42,3 +42,23 @@ describe.each(Object.entries(REPLACEMENTS))("%s", (_, start) => {
     },
   );
 });
+
+it.each([
+  ["redlock 5", Redlock5, "error"],
+  ["redlock 4", Redlock4, "clientError"],
+] as const)("%s reports a suspected server once for each attempt", async (_, Redlock, event) => {
+  useFakeTimers();
+  const servers = createServers(3);
+  const redlock = new Redlock(servers as never) as Redlock5;
+  const lock = (resource: string) => run(Promise.resolve(redlock.acquire([resource], 60_000)));
+  // Like a client that gives up its queued commands after a while.
+  servers[2]!.route = () => sleep(10_000).then(() => Promise.reject(new Error("too many retries")));
+  for (const job of ["a", "b", "c"]) await lock(job);
+  await run(sleep(20_000));
+
+  const errors: Error[] = [];
+  redlock.on(event as "error", (error) => errors.push(error));
+  for (let job = 0; job < 40; job++) await lock(`job:${job}`);
+  await run(sleep(20_000));
+  expect(errors.map(({ message }) => message.split(":")[0])).toEqual(Array(40).fill("suspected"));
+});
