@@ -177,3 +177,13 @@ it("a release that has waited for a suspected node is repeated there", async () 
   await setup.clock.advance(1_000);
   expect(countAt(setup, 0, "release")).toBeGreaterThan(1);
 });
+
+it("`close` aborts the commands for a suspected node, which could keep the process alive", async () => {
+  const setup = createSetup(3);
+  const redlock = await suspecting(setup, [0]);
+  await setup.run(redlock.using("a", () => {}));
+  await setup.run(redlock.close());
+  expect(kindsAt(setup, 0)).toEqual(["acquire", "release"]);
+  expect(setup.node(0).sent.filter(({ options }) => !options.signal.aborted)).toEqual([]);
+  expect(setup.clock.pendingTimers).toBe(0);
+});
