@@ -94,15 +94,18 @@ function requireHistory() {
   }
 }
 
+/** Provides what the quick tier needs, and what the chosen files of the full tier need beyond that. */
 async function prepareLibraryTests() {
   ensurePrograms(["redis-server"]);
   if (!(await namesFiles(vitestArguments))) return;
-  // Only this project's files in the full tier use other servers, and the packages that the guides import.
   const chosen = listFiles("full", vitestArguments, inRoot());
-  if (!chosen.some(({ projectName }) => projectName === "core-tests")) return;
-  await install([]);
+  if (chosen.length === 0) return;
+  // The packages' tests need only twemproxy. Those of core-tests also use other servers, and what the guides import.
+  const needsEverything = chosen.some(({ projectName }) => projectName === "core-tests");
+  if (needsEverything) await install([]);
+  const programs = Object.keys(PROGRAMS).filter((name) => name !== "chromium");
   try {
-    ensurePrograms(Object.keys(PROGRAMS).filter((name) => name !== "chromium"));
+    ensurePrograms(needsEverything ? programs : ["twemproxy"]);
   } catch (error) {
     console.warn(`${error.message}\nThe tests that need these programs will fail.`);
   }

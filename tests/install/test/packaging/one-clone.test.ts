@@ -21,9 +21,10 @@ it("the demo, `npm test` and `npm install` can follow each other, and the demo b
   await run(clone, "pnpm", ["install", "--frozen-lockfile", "--filter=@redlatch/scripts"]);
   await run(clone, "npm", ["install"]);
 
-  // One file of tests is enough, because all stages before the tests run in full. This one is not in the quick tier.
+  // One file of tests is enough, because all stages before the tests run in full. This one is not in the quick
+  // tier, and needs twemproxy.
   const server = { REDLATCH_REDIS_SERVER: requireProgram("redis-server") };
-  const tested = await run(clone, "npm", ["test", "--", "--project", "cli", "duration"], server);
+  const tested = await run(clone, "npm", ["test", "--", "--project", "ioredis", "options"], server);
   expect(tested).toContain("The quick tests passed");
 
   appendFileSync(join(clone, "packages/connection/src/index.ts"), 'console.log("Changed");\n');
