@@ -154,7 +154,7 @@ const untilRead: WaitForVotes = async (round) => {
   if ((await untilVerdict(round)) === "won" && !isComplete(round.tally)) await readReplies();
 };
 
-/** A server that the lock has skipped has no keys to delete. If the others are too few, it counts as having done so. */
+/** A server that the release has skipped has never confirmed the keys. If the others are too few, it counts as free. */
 function countRelease(round: Broadcast): Tally {
   const { nodes, granted, denied, failed } = round.tally;
   if (denied + failed < nodes / 2) return round.tally;

@@ -141,10 +141,10 @@ it("a recovered node gets the extensions of many leases when they are due, and n
 it("a late grant of a recovered node is released again, because its driver may have dropped the release", async () => {
   const { setup, redlock, node } = await recover();
   Object.assign(node, { ordered: true });
-  // Like a driver that queues commands while it connects, and drops those whose signal has aborted.
-  node.fault = first(2, async ({ options }, execute) => {
+  // The driver has written the attempt. It still queues the release, and drops it when its signal aborts.
+  node.fault = first(2, async ({ kind, options }, execute) => {
     await pause(setup.clock, 1_000);
-    return options.signal.aborted ? new Promise(() => {}) : execute();
+    return kind === "release" && options.signal.aborted ? new Promise(() => {}) : execute();
   });
   await setup.run(redlock.using("a", () => {}));
   await setup.clock.advance(1_000);

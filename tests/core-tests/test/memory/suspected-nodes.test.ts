@@ -50,15 +50,15 @@ it("in a Worker, a suspected node gets one attempt in three seconds, whose conne
   expect(setup.node(0).sent.filter(({ options }) => !options.signal.aborted)).toEqual([]);
 });
 
-it("the signal of a release ends it on a suspected node after the node's timeout", async () => {
+it("the attempt and the release on a suspected node are aborted one timeout after the release", async () => {
   const setup = createSetup(3);
   const redlock = await suspecting(setup, [0]);
   await setup.run(redlock.using("a", () => {}));
-  const release = setup.node(0).sent.find(({ kind }) => kind === "release");
+  const listAborted = () => setup.node(0).sent.map(({ options }) => options.signal.aborted);
   await setup.clock.advance(LIMIT_MS - 1);
-  expect(release?.options.signal.aborted).toBe(false);
+  expect(listAborted()).toEqual([false, false]);
   await setup.clock.advance(1);
-  expect(release?.options.signal.aborted).toBe(true);
+  expect(listAborted()).toEqual([true, true]);
 });
 
 it("a suspected node gets no repeated release, and no other command while the process is idle", async () => {
