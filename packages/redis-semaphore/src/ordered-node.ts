@@ -56,7 +56,7 @@ export class OrderedNode implements RedisNode {
     this.#shortWaitMs = Math.min(lockTimeoutMs * SHORT_WAIT_SHARE, BACKGROUND_MS);
   }
 
-  /** Whether a removal may still reach the server. */
+  /** Whether a removal may still reach the server, or a command is still held back. */
   get isRemoving(): boolean {
     return this.#unansweredRemovals > 0 || this.#barrier !== undefined;
   }

@@ -1,3 +1,4 @@
+import { roundTimeoutMs } from "../base/settings.ts";
 import { type FailedAttempt, isBlockedByQuarantine } from "./failed-attempt.ts";
 import { RetryTimer } from "./retry-timer.ts";
 import { Waiter } from "./waiter.ts";
@@ -5,6 +6,11 @@ import { Waiter } from "./waiter.ts";
 /** A waiter outside the line. It waits longer after each failure, and retries early if it hears of a release. */
 export class BackoffWaiter extends Waiter {
   readonly #timer = new RetryTimer(this.call);
+
+  override get keepsWaiting(): boolean {
+    const { engine, settings, wait } = this.call;
+    return wait.leftMs() > roundTimeoutMs(engine.nodeGroup.nodes, settings);
+  }
 
   override end(): void {
     this.#timer.listen([]);

@@ -1,4 +1,4 @@
-import { around, arrivals } from "../loads.ts";
+import { around, arrivals, occupy, result } from "../loads.ts";
 import type { Lock, Workload, World } from "../world.ts";
 
 const clients = ["a Worker"] as const;
@@ -56,6 +56,17 @@ export const WORKERS: readonly Workload[] = [
       for (const server of servers) server.execute(["SET", "lock:job", "other", "PX", "8000"]);
       servers[2]?.kill();
       return world.call(request(world, "job"));
+    },
+  },
+  {
+    name: "waiting 8 s for a result on 3 databases, of which one fails",
+    clients,
+    roundTripsMs: [10, 30, 20],
+    runs: 5,
+    async run(world) {
+      await occupy(world, [result(world, world.start())], 8_000);
+      world.network.servers[2]?.kill();
+      await world.call(result(world, world.start()));
     },
   },
 ];
