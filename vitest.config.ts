@@ -55,7 +55,7 @@ const SLOW_IN_MEMORY = [
   "unreleased",
 ];
 
-/** The files that `npm test` runs, from each project's folder `test`. */
+/** The files that `npm test` runs, from each project's folder `test`. `!(a)` leaves out all that begin with `a`. */
 const QUICK: Readonly<Record<string, readonly string[]>> = {
   core: ["!(options.property)"],
   "core-tests": [

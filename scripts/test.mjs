@@ -98,6 +98,7 @@ function requireHistory() {
 async function prepareLibraryTests() {
   ensurePrograms(["redis-server"]);
   if (!(await namesFiles(vitestArguments))) return;
+  requireMatch();
   const chosen = listFiles("full", vitestArguments, inRoot());
   if (chosen.length === 0) return;
   // The packages' tests need only twemproxy. Those of core-tests also use other servers, and what the guides import.
@@ -109,6 +110,16 @@ async function prepareLibraryTests() {
   } catch (error) {
     console.warn(`${error.message}\nThe tests that need these programs will fail.`);
   }
+}
+
+function requireMatch() {
+  const advice = `Only "npm run test:full" finds the tests of apps, runtimes and installations.`;
+  try {
+    if (listFiles("library", vitestArguments, inRoot()).length > 0) return;
+  } catch (error) {
+    if (!error.message.includes("No projects matched")) throw error;
+  }
+  throw new Failure(`No test of the library matches "${vitestArguments.join(" ")}". ${advice}`);
 }
 
 async function runLibraryTests(...options) {
