@@ -20,6 +20,8 @@ it("a server that never answers gets few commands once it has timed out, and eac
   const { third, errors, cycle } = createRedlock(() => new Promise(() => {}));
   for (let lock = 0; lock < 3; lock++) await cycle();
   await expect.poll(() => errors.length).toBeGreaterThanOrEqual(3);
+  // These use up its ration.
+  for (let lock = 0; lock < 32; lock++) await cycle();
   third.mockClear();
   errors.length = 0;
   for (let lock = 0; lock < 100; lock++) await cycle();
