@@ -7,7 +7,7 @@ import { createDeferred } from "../runtime/deferred.ts";
 import { CommandOptions } from "./command-options.ts";
 import type { NodeGroup } from "./node-group.ts";
 import { chooseList, findConflict, type StoredList } from "./node-list-overlap.ts";
-import { isRefusal, replyText, sendCommand } from "./run-script.ts";
+import { replyText, sendCommand } from "./run-script.ts";
 
 /** After this time a client that was refused compares again. */
 const REFUSED_FOR_MS = 10_000;
@@ -115,7 +115,7 @@ export class NodeListCheck {
     return this.#send(node, ["GET", NODE_LIST_PREFIX + settings.keyPrefix], settings).then(
       (reply) => replyText(reply ?? ""),
       (error) => {
-        if (isRefusal(error) && !/^(LOADING|BUSY) /.test(error.message)) return undefined;
+        if (isLastingRefusal(error)) return undefined;
         throw error;
       },
     );
@@ -150,3 +150,7 @@ export class NodeListCheck {
 }
 
 const listedName = ({ serverName, name }: RedisNode): string => serverName ?? name;
+
+/** Whether a node will never show its list: an ACL forbids it, the key holds other data, or the server has no GET. */
+const isLastingRefusal = ({ message }: Error): boolean =>
+  /^(NOPERM|WRONGTYPE|ERR unknown command)\b/.test(message);

@@ -174,6 +174,43 @@ it.each([
   expect(questions).toBe(3);
 });
 
+const failing =
+  (message: string): Fault =>
+  () =>
+    Promise.reject(new Error(message));
+
+it.each([
+  "CLUSTERDOWN The cluster is down",
+  "LOADING Redis is loading the dataset in memory",
+  "ERR max requests limit exceeded",
+  "WRONGPASS invalid username-password pair",
+  "EPIPE broken pipe",
+])("a client that refuses other lists compares again after the error %s", async (message) => {
+  const setup = createSetup(3);
+  await useEach(setup, [createClient(setup, [1])]);
+  const client = createClient(setup, [1, 2, 3], { onNodeListMismatch: "refuse" });
+  setup.node(0).listFault = failing(message);
+  expect(await useEach(setup, [client])).toEqual([0]);
+  setup.node(0).listFault = undefined;
+  await setup.clock.advance(1_000);
+  expect(await useEach(setup, [client])).toEqual([1]);
+});
+
+it.each([
+  "NOPERM No permissions to access a key",
+  "WRONGTYPE Operation against a key holding the wrong kind of value",
+  "ERR unknown command 'GET'",
+])("a node is not asked for its list again after the error %s", async (message) => {
+  const setup = createSetup(1);
+  const listFault = vi.fn(failing(message));
+  setup.node(0).listFault = listFault;
+  const client = createClient(setup, [1], { onNodeListMismatch: "refuse" });
+  await useEach(setup, [client]);
+  await setup.clock.advance(60_000);
+  await useEach(setup, [client]);
+  expect(listFault).toHaveBeenCalledOnce();
+});
+
 it("a mismatch is found although another node hangs", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
