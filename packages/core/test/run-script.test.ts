@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { replyText } from "../src/nodes/run-script.ts";
+import { readVote, replyText } from "../src/nodes/run-script.ts";
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
@@ -30,4 +30,12 @@ it.each([
   ["a thenable's content", { toString: () => "1" }],
 ])("a driver's reply may not be %s", (_, reply) => {
   expect(() => replyText(reply)).toThrow(/unexpected reply/);
+});
+
+it("the usual vote is shared by the nodes of one name, but is not kept for ever more names", () => {
+  const readGrant = (name: string) => readVote({ name, send: async () => 1 }, 1);
+  const first = readGrant("first");
+  expect(readGrant("first")).toBe(first);
+  for (let count = 0; count < 2_000; count++) readGrant(`request-${count}`);
+  expect(readGrant("first")).not.toBe(first);
 });

@@ -109,6 +109,11 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
   });
 });
 
+it("all nodes of a pool have one name, so that a node for each request adds none", () => {
+  const pool = drivers[0].createClientPool({ url: "redis://a" });
+  expect(nodeRedisNode(pool).name).toBe(nodeRedisNode(pool).name);
+});
+
 it("pools get different names from two copies of the package", async () => {
   const names = new Set<string>();
   for (const url of ["redis://a", "redis://b"]) {
