@@ -12,8 +12,9 @@ export {
 export { colocate, computeHashSlot } from "./hash-slot.ts";
 export { type Replication, resolveReplication, sharedName } from "./replicas/replication.ts";
 export { attach, perProcess } from "./runtime/attach.ts";
+export { isNextTickFaked, nextTick } from "./runtime/next-tick.ts";
 export { isWorkerd, perRequest } from "./runtime/per-request.ts";
-export { after, nextTick } from "./runtime/timer.ts";
+export { after } from "./runtime/timer.ts";
 export { warnOnce } from "./runtime/warn.ts";
 export { Subscriber } from "./subscriber.ts";
 export { Supervisor } from "./supervisor.ts";

@@ -2,8 +2,8 @@ import type { Command } from "@redlatch/core";
 import type { Master } from "../driver.ts";
 import { describe, isConnectionLost, notReplicated } from "../errors.ts";
 import { colocate, computeHashSlot } from "../hash-slot.ts";
+import { afterThisTick } from "../runtime/next-tick.ts";
 import { randomSuffix } from "../runtime/random.ts";
-import { afterThisTick } from "../runtime/timer.ts";
 import type { Replication } from "./replication.ts";
 
 /** The scripts that share a WAIT. */

@@ -1,15 +1,5 @@
 import { startTimer } from "../../../core/src/runtime/clock.ts";
 
-type Defer = (call: () => void) => void;
-
-const { process } = globalThis as { process?: { nextTick?: Defer } };
-
-// Read once, because fake timers that replace it later would delay commands.
-export const nextTick: Defer = process?.nextTick?.bind(process) ?? ((call) => queueMicrotask(call));
-
-/** Resolves when the current code has run, before any timer or I/O. With `process`, the promises that it settles have run, too. */
-export const afterThisTick = (): Promise<void> => new Promise(nextTick);
-
 /** Calls back after `ms`, without keeping the process alive. Returns a function that cancels the call. */
 export function after(ms: number, callback: () => void): () => void {
   const isInBackground = true;
