@@ -44,6 +44,7 @@ export class Sender {
     // The usual path avoids the signal: the core creates it on demand, which costs more than a command.
     if (!this.connection.current && options.signal.aborted)
       return Promise.reject(options.signal.reason);
+    if (!this.#client.isOpen) return this.#fallBackOrReject(call);
     const nowMs = performance.now();
     const nextStep = this.connection.prepare(options.key, nowMs);
     return nextStep === "wait" ? this.#dispatchLater(call, nowMs) : this.#dispatch(call);
@@ -66,7 +67,7 @@ export class Sender {
   #dispatch(call: Call): Promise<unknown> {
     const client = this.#client;
     const { current } = this.connection;
-    if (!current?.isReady || !client.isOpen) return this.#fallBackOrReject(call);
+    if (!current?.isReady) return this.#fallBackOrReject(call);
     // The other masters of a Cluster may still answer.
     if (!client.hasSeveralMasters && isOverloaded(current.pendingCount, current.watched?.sentMs))
       return Promise.reject(

@@ -41,6 +41,53 @@ it("with `drains`, a connection without commands in flight ends at once", async 
   expect(countCloses()).toEqual([1]);
 });
 
+it("with `drains`, a hung server gets a second, and then its commands are rejected", async () => {
+  const { client, supervisor, server, send, countCloses } = await superviseConnected();
+  server.hang();
+  const reply = send();
+  client.isOpen = false;
+  supervisor.close({ drains: true });
+  expect(await peek(reply, 999)).toBe("pending");
+  expect(await peek(reply, 1)).toMatchObject({ isConnectionLost: true });
+  expect(countCloses()).toEqual([1]);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+it("with `drains`, a command that waits for a new connection is still sent", async () => {
+  const { client, supervisor, server, send, countCloses } = supervise();
+  server.handshakeMs = 500;
+  const reply = send();
+  client.isOpen = false;
+  supervisor.close({ drains: true });
+  expect(await peek(send())).toMatchObject({ code: "NOT_SENT" });
+  expect(await peek(reply, 500)).toBe(1);
+  await pass(500);
+  expect(countCloses()).toEqual([1]);
+});
+
+it.each([true, false])(
+  "a command that waits for the probe of an idle connection is written before the close (drains: %s)",
+  async (drains) => {
+    const { client, supervisor, server, send, listLogs } = await superviseConnected();
+    await pass(60_000);
+    server.replies = { PTTL: delay(100) };
+    send("a");
+    client.isOpen = false;
+    supervisor.close({ drains });
+    expect(listLogs()).toEqual([["PTTL a", "EVALSHA a"]]);
+  },
+);
+
+it("with `drains`, a client that is opened again at once keeps its new connection", async () => {
+  const { supervisor, server, send, countCloses } = await superviseConnected();
+  server.replies = { EVALSHA: delay(100) };
+  send();
+  supervisor.close({ drains: true });
+  supervisor.open();
+  await pass(2_000);
+  expect(countCloses()).toEqual([1, 0]);
+});
+
 it("a connection is closed only once if it is told to drain after its end", async () => {
   const { supervisor, server, send, countCloses } = await superviseConnected();
   server.hang();

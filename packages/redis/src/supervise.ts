@@ -6,7 +6,7 @@ import {
   sharedName,
   type UserClient,
 } from "@redlatch/connection";
-import { type Client, type Driver, isCluster, isPool, PLAIN_REPLY } from "./client.ts";
+import { type Client, type Driver, isCluster, PLAIN_REPLY } from "./client.ts";
 import { connect } from "./connection.ts";
 import { nodeName } from "./name.ts";
 import { watchSelect } from "./select.ts";
@@ -29,11 +29,8 @@ export function getSupervisor(
       hidePassword(cause);
       if (!client.isOpen) supervisor.close({ cause });
     });
-    client.on("end", () => {
-      // An open pool closes clients that it no longer needs. That must not fail commands in flight.
-      const isInOpenPool = owner !== undefined && isPool(owner) && owner.isOpen;
-      supervisor.close({ drains: isInOpenPool });
-    });
+    // `close()` lets the client's commands finish, and so do we. No event tells it from `destroy()`.
+    client.on("end", () => supervisor.close({ drains: true }));
     client.on("connect", () => supervisor.open());
     supervisor.open();
     return supervisor;

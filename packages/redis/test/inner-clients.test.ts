@@ -108,6 +108,7 @@ it("a command goes to another client if the pool closes the first before the con
   const second = new FakeClient();
   pool.lend = () => second;
   first.destroy();
+  await vi.advanceTimersByTimeAsync(1_000);
   expect(await peek(reply)).toBe(1);
 });
 

@@ -17,11 +17,13 @@ const DENIED_RETRY_MS = 5_000;
 const REFUSED_RETRY_MS = 500;
 /** It grows to this while the server cannot store locks, which may last as long as the maintenance of a replica. */
 const MAX_REFUSED_RETRY_MS = 3_000;
+/** How long the commands that were called before the user's client closed may take to finish. */
+const DRAIN_MS = 1_000;
 
 export interface CloseOptions {
   /** Why the user's client has closed. */
   readonly cause?: unknown;
-  /** Whether commands in flight still get their answers. */
+  /** Whether commands that were already called get `DRAIN_MS` to finish. Otherwise they are rejected at once. */
   readonly drains?: boolean;
 }
 
@@ -44,6 +46,7 @@ export class LockConnection {
   #failedAttemptMs: number | undefined;
   #usedMs = 0;
   #search: Promise<void> | undefined;
+  #cancelClose = (): void => {};
 
   /** @param onReplacement - Called when a new connection takes the place of another. It may lead to another server. */
   constructor(client: UserClient, onReplacement: () => void) {
@@ -93,19 +96,23 @@ export class LockConnection {
 
   /** Connects ahead of the next command. */
   open(): void {
+    this.#cancelClose();
     this.#forgetFailure();
     if (!this.#current?.isReady) this.#connectIfDue();
   }
 
   close({ cause, drains }: CloseOptions): void {
-    this.#candidates.close();
+    this.#cancelClose();
     this.#failureCause = cause;
     this.#failedAttemptMs = undefined;
-    for (const connection of [this.#current, ...this.#replaced]) {
-      if (drains) connection?.drain();
-      else connection?.close(cause);
+    // There is no time to wait for the probe of an idle connection. It is probably alive.
+    if (this.#current?.isReady) this.#waiting.dispatchAll();
+    if (drains && this.#isBusy) {
+      this.#current?.drain();
+      this.#cancelClose = after(DRAIN_MS, () => this.#closeAll(cause));
+    } else {
+      this.#closeAll(cause);
     }
-    this.#waiting.dispatchAll();
   }
 
   /**
@@ -117,7 +124,6 @@ export class LockConnection {
     const current = this.#current;
     const wasIdle = nowMs - this.#usedMs > IDLE_MS;
     this.#usedMs = nowMs;
-    if (!this.#client.isOpen) return "dispatch";
     if (!current?.isReady) {
       this.#connectIfDue();
       return this.#candidates.isEmpty && this.#waiting.isEmpty ? "dispatch" : "wait";
@@ -156,6 +162,17 @@ export class LockConnection {
     this.#search.then(() => {
       this.#search = undefined;
     });
+  }
+
+  /** Whether a command waits for a connection, or for its answer on the current one. */
+  get #isBusy(): boolean {
+    return !this.#waiting.isEmpty || Boolean(this.#current?.pendingCount);
+  }
+
+  #closeAll(cause: unknown): void {
+    this.#candidates.close();
+    for (const connection of [this.#current, ...this.#replaced]) connection?.close(cause);
+    this.#waiting.dispatchAll();
   }
 
   /** Whether a command has long been unanswered on a connection that is still in use. */

@@ -313,6 +313,20 @@ describe("the idle connection for subscriptions", () => {
   });
 });
 
+it.concurrent.for(adapterKinds)(
+  "a release that is called just before the close of $kind removes its key",
+  async (kind, test) => {
+    const { server, client, node } = await openNode(kind, test);
+    const redlock = new Redlock([node], { ttlMs: 600_000, nodeTimeoutMs: 5_000 });
+    const resource = crypto.randomUUID();
+    await redlock.using(resource, () => {});
+    const lease = await redlock.acquire(resource);
+    await Promise.all([lease.release(), client.close()]);
+    await test.expect.poll(() => server.command("EXISTS", `lock:${resource}`)).toBe(0);
+    await redlock.close({ graceMs: 0 });
+  },
+);
+
 /** Starts a program of the folder `fixtures`. It proceeds to its next step at SIGUSR2. */
 async function startProgram(name: string, ports: readonly number[], test: TestContext) {
   const child = spawnScript(new URL(`fixtures/${name}.ts`, import.meta.url), ports.map(String));
