@@ -22,26 +22,32 @@ export interface DriverError extends Error {
 
 /** The address of a server, as it appears in a node's name. */
 export interface Address {
-  readonly host?: string;
-  readonly port?: number;
+  readonly host?: string | undefined;
+  readonly port?: number | undefined;
   readonly path?: string;
+}
+
+/** How a Cluster reaches one of its nodes. Each start-up node may have a login of its own. */
+export interface Endpoint extends Address {
+  readonly username?: string | null | undefined;
+  readonly password?: string | null | undefined;
+  readonly tls?: { readonly servername?: string } | undefined;
 }
 
 /** The client with all members that the adapter uses, including private ones. */
 export interface Driver extends IoredisClient {
-  readonly options: Address & {
+  readonly options: Endpoint & {
     readonly db?: number;
     readonly keyPrefix?: string;
     readonly name?: string | null;
     readonly readOnly?: boolean;
     readonly redisOptions?: { readonly password?: string };
-    readonly password?: string | null;
     readonly protocol?: number;
     readonly disableClientInfo?: boolean;
     readonly scaleReads?: unknown;
     readonly role?: string;
     readonly sentinels?: readonly Address[];
-    readonly tls?: { readonly servername?: string };
+    readonly sentinelCommandTimeout?: number;
   };
   /** Only a Cluster has them. Undocumented, so only name.ts and this file read them. */
   readonly startupNodes?: readonly (string | number | Address)[];
@@ -49,8 +55,10 @@ export interface Driver extends IoredisClient {
   readonly slots?: readonly (readonly string[] | undefined)[];
   /** Undocumented, so only socket.ts uses it. */
   readonly stream?: Socket;
-  /** The connections that listen to Sentinels. Undocumented, so only socket.ts reads it. */
   readonly connector?: {
+    /** The listed Sentinels and those that they have named. Undocumented, so only discovery.ts reads it. */
+    readonly sentinelIterator?: { readonly sentinels?: readonly Address[] };
+    /** The connections that listen to Sentinels. Undocumented, so only socket.ts reads it. */
     readonly failoverDetector?: {
       readonly sentinels?: readonly { readonly client: Driver }[];
     } | null;
@@ -61,9 +69,9 @@ export interface Driver extends IoredisClient {
   readonly condition?: { readonly select?: number } | null;
   duplicate(options: object): Driver;
   /** The signature of a Cluster. */
-  duplicate(startupNodes: readonly [], options: object): Driver;
+  duplicate(startupNodes: readonly Endpoint[], options: object): Driver;
   /** Only a Cluster has it. */
-  nodes(role: "master"): readonly Driver[];
+  nodes(role: "master" | "all"): readonly Driver[];
   disconnect(): void;
   subscribe(channel: string): Promise<unknown>;
   unsubscribe(channel: string): Promise<unknown>;

@@ -1,14 +1,23 @@
-import { type Connection, type ConnectionEvents, hidePassword } from "@redlatch/connection";
+import {
+  type Connection,
+  type ConnectionEvents,
+  hidePassword,
+  isNextTickFaked,
+  warnOnce,
+} from "@redlatch/connection";
 import { call } from "./call.ts";
 import type { Driver, DriverError } from "./client.ts";
 import { routeCluster } from "./cluster.ts";
-import { duplicateForLocks } from "./duplicate.ts";
 import { nodeName } from "./name.ts";
 import { createBatching, guardInnerConnections, ignoreLaterErrors, unrefSocket } from "./socket.ts";
 
+/** ioredis emits the events of a new connection through `process.nextTick`. */
+const FAKED_NEXT_TICK =
+  'process.nextTick is faked, so locks hang while ioredis opens their connection. In Jest, use jest.useFakeTimers({ doNotFake: ["nextTick"] })';
+
 /** Opens a duplicate of the user's client. */
-export function connect(client: Driver, events: ConnectionEvents): Connection {
-  const driver = duplicateForLocks(client);
+export function connect(driver: Driver, events: ConnectionEvents): Connection {
+  if (isNextTickFaked()) warnOnce(FAKED_NEXT_TICK);
   unrefSocket(driver);
   driver.on("error", () => ignoreLaterErrors(driver));
   guardInnerConnections(driver);
@@ -18,14 +27,15 @@ export function connect(client: Driver, events: ConnectionEvents): Connection {
   // The events report how it ends.
   driver.connect().catch(() => {});
   return {
-    ...(client.isCluster ? routeCluster(driver) : routeToServer(driver)),
+    ...(driver.isCluster ? routeCluster(driver) : routeToServer(driver)),
     get isReady() {
       // A Cluster that has lost its only master stays ready as long as it knows a replica.
-      return driver.status === "ready" && (!client.isCluster || driver.nodes("master").length > 0);
+      return driver.status === "ready" && (!driver.isCluster || driver.nodes("master").length > 0);
     },
     unsubscribe: (channel) => driver.unsubscribe(channel),
     close() {
-      if (driver.status !== "end") driver.disconnect();
+      // ioredis 5 keeps its connections to the Sentinels if the master has ended this one.
+      if (driver.status !== "end" || driver.options.sentinels) driver.disconnect();
     },
   };
 }

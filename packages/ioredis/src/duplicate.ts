@@ -1,4 +1,7 @@
-import type { Driver } from "./client.ts";
+import type { Address, Driver, Endpoint } from "./client.ts";
+
+/** Shorter than a whole attempt to connect, so that votes can name this error. */
+const CONNECT_TIMEOUT_MS = 5_000;
 
 /** The user's scripts become methods, which may replace those of ioredis. Each new connection would send the fieldsets. */
 const WITHOUT_DEFINITIONS = { scripts: undefined, himportFieldsets: undefined } as const;
@@ -23,8 +26,7 @@ const SETTINGS = {
   // Otherwise the connection to a hung server would be closed, and the server would execute its commands after newer
   // ones.
   socketTimeout: undefined,
-  // Shorter than a whole attempt to connect, so that votes can name this error.
-  connectTimeout: 5_000,
+  connectTimeout: CONNECT_TIMEOUT_MS,
   // If the server hangs, a closed connection keeps the process alive for this long.
   disconnectTimeout: 100,
   // With Sentinel: disconnects from the old master as soon as there is a new one.
@@ -58,14 +60,54 @@ const CLUSTER_SETTINGS = {
   ...WITHOUT_DEFINITIONS,
 } as const;
 
-/** Creates a connection for locks to the client's server. It does not connect yet, and never reconnects by itself. */
-export function duplicateForLocks(client: Driver): Driver {
+/** A Cluster fails if one name of its start-up nodes has left DNS. Sockets that resolve their own names fail alone. */
+const WITHOUT_LOOKUP = {
+  useSRVRecords: false,
+  dnsLookup: (host: string, callback: (error: null, address: string) => void): void =>
+    callback(null, host),
+} as const;
+
+// These functions create a connection for locks. It does not connect yet, and never reconnects by itself.
+
+export function duplicateServer(client: Driver): Driver {
   // The ready check costs a round trip. Only Sentinel needs it, to tell a master from a replica.
-  const readyCheck = client.options.sentinels ? {} : { enableReadyCheck: false };
-  if (!client.isCluster) return client.duplicate({ ...SETTINGS, ...readyCheck, lazyConnect: true });
+  return client.duplicate({ ...SETTINGS, enableReadyCheck: false, lazyConnect: true });
+}
+
+/** @param sentinels - In the order in which they are asked for the master. */
+export function duplicateBehindSentinels(client: Driver, sentinels: readonly Address[]): Driver {
+  // Without a timeout, the question to a hung Sentinel would keep its socket and the process alive for ever.
+  const { sentinelCommandTimeout = CONNECT_TIMEOUT_MS } = client.options;
+  return client.duplicate({ ...SETTINGS, sentinels, sentinelCommandTimeout, lazyConnect: true });
+}
+
+/** Asks the client's start-up nodes for the slots. */
+export const duplicateCluster = (client: Driver): Driver =>
+  client.duplicate([], createClusterOptions(client));
+
+/** Asks the nodes that the client knows now. `natMap` has been applied to them, and is not applied to start-up nodes. */
+export function duplicateClusterFromKnownNodes(client: Driver): Driver {
+  const nodes = client.nodes("all").map(({ options }) => ({
+    host: options.host,
+    port: options.port,
+    ...readLogin(options),
+  }));
+  // The client forgets a node whose connection has ended. If that had a login of its own, the masters have it, too.
+  const [master] = client.nodes("master");
+  const options = createClusterOptions(client, master && readLogin(master.options));
+  return client.duplicate(nodes, { ...options, ...WITHOUT_LOOKUP });
+}
+
+const readLogin = ({ username, password, tls }: Endpoint): Endpoint => ({
+  username,
+  password,
+  tls,
+});
+
+function createClusterOptions(client: Driver, defaultLogin?: Endpoint): object {
   const { retryStrategy: _, enableOfflineQueue: __, ...settings } = SETTINGS;
   // With the prefix, a command that goes straight to a master has the same keys as one that goes through the Cluster.
   const { keyPrefix } = client.options;
-  const redisOptions = { ...client.options.redisOptions, ...settings, keyPrefix };
-  return client.duplicate([], { ...CLUSTER_SETTINGS, redisOptions, lazyConnect: true });
+  const redisOptions = { ...defaultLogin, ...client.options.redisOptions, ...settings, keyPrefix };
+  return { ...CLUSTER_SETTINGS, redisOptions, lazyConnect: true };
 }

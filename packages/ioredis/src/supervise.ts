@@ -11,7 +11,7 @@ import {
 } from "@redlatch/connection";
 import { call } from "./call.ts";
 import { type Driver, hasBoundMethods } from "./client.ts";
-import { connect } from "./connection.ts";
+import { type Connect, createConnect } from "./discovery.ts";
 import { nodeName } from "./name.ts";
 import { guardInnerConnections, ignoreLaterErrors } from "./socket.ts";
 
@@ -45,6 +45,7 @@ function listen(client: Driver, supervisor: Supervisor): void {
 function asUserClient(client: Driver): UserClient {
   const { db, redisOptions, password = redisOptions?.password, role, scaleReads } = client.options;
   const usesOnlyMasters = (scaleReads ?? role ?? "master") === "master";
+  const connect = createConnect(client);
   const user: UserClient = {
     name: nodeName(client),
     database: client.isCluster ? undefined : db || 0,
@@ -64,18 +65,18 @@ function asUserClient(client: Driver): UserClient {
     },
     send: (command) => call(client, command),
     connect(events) {
-      if (!hasBoundMethods(client)) return connectAndPoll(client, events);
+      if (!hasBoundMethods(client)) return connectAndPoll(client, connect, events);
       // Only the user's connection keeps the process alive. In workerd it would be tied to this request.
       if (client.status === "wait" && !isWorkerd()) client.connect().catch(() => {});
-      return connect(client, events);
+      return connect(events);
     },
   };
   return user;
 }
 
 /** Opens a connection that ends with the client, without a listener. */
-function connectAndPoll(client: Driver, events: ConnectionEvents): Connection {
-  const connection = connect(client, events);
+function connectAndPoll(client: Driver, connect: Connect, events: ConnectionEvents): Connection {
+  const connection = connect(events);
   const { close } = connection;
   const poll = (): void => {
     if (client.status === "end") events.onFailure(undefined);

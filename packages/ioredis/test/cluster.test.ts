@@ -8,6 +8,7 @@ import {
   replicate,
   type ServerPool,
   startCluster,
+  tcpProxy,
 } from "@redlatch/test-servers";
 import type { ClusterOptions } from "ioredis";
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
@@ -162,6 +163,30 @@ describe.each(drivers)("a Cluster of $driver", ({ Cluster }) => {
     const client = closing(new Cluster([{ host: server.host, port: server.port }]));
     const error = await outcome(send(ioredisNode(client), ["SET", "a", "1"]), 10_000);
     expect(error).toMatchObject({ message: expect.stringContaining(`127.0.0.1:${port}`) });
+  });
+
+  it("a command works after a start-up node's name has left DNS, with the password in its URL and with natMap", async () => {
+    await using other = await startCluster(1, { password: "secret" });
+    const server = other.servers[0]!;
+    await using proxy = await tcpProxy(server);
+    let isInDns = true;
+    const client = closing(
+      new Cluster([`redis://:secret@seed.invalid:${proxy.port}`], {
+        dnsLookup: (_, callback) =>
+          isInDns ? callback(null, "127.0.0.1") : callback(new Error("ENOTFOUND"), ""),
+        natMap: {
+          [`127.0.0.1:${server.port}`]: { host: "127.0.0.1", port: proxy.port },
+          // An address that is mapped twice would lead nowhere.
+          [`127.0.0.1:${proxy.port}`]: { host: "127.0.0.1", port: await freePort() },
+        },
+      }),
+    );
+    await client.set("a", "1");
+    isInDns = false;
+    const node = ioredisNode(client);
+    expect(await send(node, ["GET", "a"])).toBe("1");
+    // The user's connection has not stood in.
+    expect(node.atMostOnce).toBe(true);
   });
 
   it("a command fails fast after the Cluster was disconnected", async () => {

@@ -33,6 +33,8 @@ export class FakeClient extends EventEmitter {
   readonly duplicates: this[] = [];
   /** Its connections to Sentinels. */
   readonly sentinels: FakeClient[] = [];
+  /** The addresses of the Sentinels that it has learned of, with the listed ones. */
+  knownSentinels: readonly object[] | undefined;
   /** Returns the reply to a command, or throws its error. A replica acknowledges each WAIT. */
   answer = (_command: string[]): unknown => 1;
 
@@ -43,7 +45,10 @@ export class FakeClient extends EventEmitter {
   }
 
   get connector() {
-    return { failoverDetector: { sentinels: this.sentinels.map((client) => ({ client })) } };
+    return {
+      failoverDetector: { sentinels: this.sentinels.map((client) => ({ client })) },
+      sentinelIterator: { sentinels: this.knownSentinels },
+    };
   }
 
   duplicate(...args: unknown[]): this {

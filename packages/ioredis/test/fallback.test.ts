@@ -15,9 +15,9 @@ beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
 
 /** Sends a script while the server turns the connection for locks away. Returns its reply or error. */
 function sendWhileRefused(client: FakeClient, refusal: string): Promise<unknown> {
-  const { node, own } = createNode(client);
-  const reply = sendScript(node);
-  own.fail(replyError(refusal));
+  const reply = sendScript(createNode(client).node);
+  // A Cluster makes a second attempt.
+  for (const own of client.duplicates) own.fail(replyError(refusal));
   return peek(reply);
 }
 

@@ -133,11 +133,13 @@ it.each<[string, (cluster: FakeCluster, error: Error) => unknown]>([
   ["the Cluster", (cluster, error) => cluster.emit("node error", error, "127.0.0.2:7")],
   ["only the master", (cluster, error) => cluster.addMaster("127.0.0.2", 7).emit("error", error)],
 ])("an error names the master that cannot be reached, if %s emits it", async (_, emit) => {
-  const { node, own } = createNode(new FakeCluster());
+  const { node, client } = createNode(new FakeCluster());
   const reply = sendScript(node);
   const cause = new Error("connect EHOSTUNREACH");
-  emit(own, cause);
-  own.enter("end");
+  for (const attempt of client.duplicates) {
+    emit(attempt, cause);
+    attempt.enter("end");
+  }
   expect(await peek(reply)).toMatchObject({
     message: "not connected to cluster:127.0.0.1:1: 127.0.0.2:7: connect EHOSTUNREACH",
     cause: { cause },
@@ -145,10 +147,11 @@ it.each<[string, (cluster: FakeCluster, error: Error) => unknown]>([
 });
 
 it("an error says why the last server did not tell the Cluster its slots", async () => {
-  const { node, own } = createNode(new FakeCluster());
+  const { node, client } = createNode(new FakeCluster());
   const reply = sendScript(node);
   const lastNodeError = replyError("ERR This instance has cluster support disabled");
-  own.fail(Object.assign(new Error("Failed to refresh slots cache."), { lastNodeError }));
+  for (const attempt of client.duplicates)
+    attempt.fail(Object.assign(new Error("Failed to refresh slots cache."), { lastNodeError }));
   expect(await peek(reply)).toMatchObject({
     message: expect.stringMatching(/Failed to refresh slots cache.: ERR This instance has cluster/),
   });

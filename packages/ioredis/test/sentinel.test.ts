@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { Redlock } from "@redlatch/core";
-import { outcome, pollUntil, startSentinel } from "@redlatch/test-servers";
+import { outcome, pollUntil, startSentinel, tcpProxy } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import { ioredisNode } from "../src/index.ts";
 import { closing, drivers, send } from "./drivers.ts";
@@ -22,6 +22,15 @@ describe.each(drivers)("$driver behind Sentinel", ({ Redis }) => {
     const isWritten = async () => (await outcome(send(node, ["SET", "b", "1"]), 100)) === "OK";
     await pollUntil("the new master is written to", isWritten, POLLING);
     expect(await replica.command("GET", "b")).toBe("1");
+  });
+
+  it("a Sentinel that takes most of a second for each answer is still used", async () => {
+    await using watched = await startSentinel();
+    await using distant = await tcpProxy(watched.sentinel);
+    distant.delay(800);
+    const sentinels = [{ host: distant.host, port: distant.port }];
+    const node = ioredisNode(closing(new Redis({ sentinels, name: "main" })));
+    expect(await send(node, ["SET", "a", "1"])).toBe("OK");
   });
 
   it("a command says so if the Sentinels do not know the master", async () => {

@@ -130,3 +130,14 @@ it.each([
   expect(await peek(sendScript(node))).toBe(1);
   expect(warn).not.toHaveBeenCalled();
 });
+
+it("one warning names the cure if connections are opened while nextTick is faked", () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  createNode(new FakeClient());
+  expect(warn).not.toHaveBeenCalled();
+  // Vitest cannot fake it here. Jest's fake has a clock, like its other timers.
+  const nextTick = Object.assign(() => {}, { clock: {} });
+  vi.stubGlobal("process", Object.create(process, { nextTick: { value: nextTick } }));
+  for (const _ of [1, 2]) createNode(new FakeClient());
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('doNotFake: ["nextTick"]')]]);
+});

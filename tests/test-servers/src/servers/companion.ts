@@ -25,7 +25,9 @@ export interface Companion extends AsyncDisposable {
   readonly url: string;
   /** Sends one command over a new connection. Rejects with the server's error, or after 2 seconds. */
   command(...args: [name: string, ...args: string[]]): Promise<Reply>;
-  /** Ends the program and removes its files. */
+  /** Suspends the program. Connections stay open, and nothing answers. */
+  hang(): void;
+  /** Ends the program, even if it hangs, and removes its files. */
   stop(): Promise<void>;
 }
 
@@ -82,7 +84,9 @@ async function start({ program, configuration, args }: CompanionProgram): Promis
     await stop();
     throw error;
   }
-  return { host, port, url: `redis://${host}:${port}`, command, stop, [Symbol.asyncDispose]: stop };
+  const hang = () => void child.kill("SIGSTOP");
+  const url = `redis://${host}:${port}`;
+  return { host, port, url, command, hang, stop, [Symbol.asyncDispose]: stop };
 }
 
 function spawnWithLog(

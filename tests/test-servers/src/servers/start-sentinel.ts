@@ -11,6 +11,8 @@ const POLLING = { timeoutMs: 30_000, intervalMs: 50 };
 /** A master, its replica, and the Sentinel that watches them under the name `main`. */
 export interface WatchedServers extends ServerPool {
   readonly sentinel: Companion;
+  /** That one, and any others. */
+  readonly sentinels: readonly Companion[];
   /** First the master, then the replica, then the passive one if there is one. A failover swaps the first two. */
   readonly servers: readonly [RealServer, RealServer, ...RealServer[]];
 }
@@ -18,6 +20,8 @@ export interface WatchedServers extends ServerPool {
 export interface SentinelOptions {
   /** Adds a second replica with priority 0, which Sentinel never promotes. */
   readonly hasPassiveReplica?: boolean;
+  /** How many Sentinels watch. They know each other. @defaultValue 1 */
+  readonly sentinelCount?: number;
 }
 
 /**
@@ -26,12 +30,13 @@ export interface SentinelOptions {
  */
 export async function startSentinel({
   hasPassiveReplica,
+  sentinelCount = 1,
 }: SentinelOptions = {}): Promise<WatchedServers> {
   const pool = await startAll(2, {}, launchLocalProcess);
   let passive: ServerPool | undefined;
-  let sentinel: Companion | undefined;
+  const sentinels: Companion[] = [];
   const stop = async () => {
-    await sentinel?.stop();
+    await Promise.all(sentinels.map((sentinel) => sentinel.stop()));
     await Promise.all([pool.stop(), passive?.stop()]);
   };
   try {
@@ -40,8 +45,9 @@ export async function startSentinel({
     const [master, replica] = pool.servers as [RealServer, RealServer];
     const servers = [master, replica, ...(passive?.servers ?? [])] as const;
     await Promise.all(servers.slice(1).map((server) => follow(server, master)));
-    sentinel = await watch(servers);
-    return { sentinel, servers, stop, [Symbol.asyncDispose]: stop };
+    while (sentinels.length < sentinelCount) sentinels.push(await watch(servers));
+    for (const sentinel of sentinels) await waitForPeers(sentinel, sentinelCount - 1);
+    return { sentinel: sentinels[0]!, sentinels, servers, stop, [Symbol.asyncDispose]: stop };
   } catch (error) {
     await stop();
     throw error;
@@ -81,4 +87,12 @@ sentinel failover-timeout main 3000
   };
   await pollUntil("the sentinel knows the replicas", isKnown, POLLING);
   return sentinel;
+}
+
+async function waitForPeers(sentinel: Companion, count: number): Promise<void> {
+  const isKnown = async () => {
+    const peers = JSON.stringify(await sentinel.command("SENTINEL", "SENTINELS", "main"));
+    return (peers.match(/"flags","sentinel"/g)?.length ?? 0) === count;
+  };
+  await pollUntil("the sentinel knows the others", isKnown, POLLING);
 }
