@@ -75,10 +75,25 @@ export function readSyncToken(http: HttpClient): string {
 
 /** Does what the setter of `readYourWritesSyncToken` does. A lazy Proxy would not forward an assignment to that. */
 export function writeSyncToken(http: HttpClient, syncToken: string): void {
+  // An assignment would throw if the object is frozen.
+  if (http.readYourWrites) Reflect.set(http, "upstashSyncToken", syncToken);
+}
+
+/**
+ * Makes the client's header always show its present sync token. Versions 1.34.5 to 1.38.3 copy the token to the header
+ * only after they have built a request, so a task that reuses keys would not read the previous task's last write.
+ *
+ * The accessor has no state, so any node of any copy of this package may define it again. Sealed headers stay as they
+ * are.
+ */
+export function linkSyncTokenHeader(http: HttpClient): void {
   if (!http.readYourWrites) return;
-  http.upstashSyncToken = syncToken;
-  // Some versions, such as 1.35, copy the token to their headers only after they have built the next request.
-  http.headers[SYNC_TOKEN_HEADER] = syncToken;
+  Reflect.defineProperty(http.headers, SYNC_TOKEN_HEADER, {
+    configurable: true,
+    enumerable: true,
+    get: () => readSyncToken(http),
+    set: (syncToken: string) => writeSyncToken(http, syncToken),
+  });
 }
 
 function createClientError(received: string): TypeError {

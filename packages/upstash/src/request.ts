@@ -1,5 +1,5 @@
 import type { Command } from "@redlatch/core";
-import { type HttpClient, readAccessToken, readSyncToken, SYNC_TOKEN_HEADER } from "./client.ts";
+import { type HttpClient, readAccessToken, SYNC_TOKEN_HEADER } from "./client.ts";
 import { explainFetchError, type FetchError } from "./errors.ts";
 import { type Outcome, readOutcomes } from "./response.ts";
 
@@ -65,8 +65,6 @@ function createHeaders(http: HttpClient): Record<string, string> {
   const headers = { ...http.headers };
   // This header would make Upstash encode the replies in base64.
   delete headers["Upstash-Encoding"];
-  // The client's headers have the token that it has last sent, which is not its newest.
-  if (http.readYourWrites) headers[SYNC_TOKEN_HEADER] = readSyncToken(http);
   return headers;
 }
 

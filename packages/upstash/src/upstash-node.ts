@@ -1,5 +1,5 @@
 import type { RedisNode } from "@redlatch/core";
-import { getHttpClient, type UpstashClient } from "./client.ts";
+import { getHttpClient, linkSyncTokenHeader, type UpstashClient } from "./client.ts";
 import { Database } from "./database.ts";
 import { createSender } from "./sender.ts";
 
@@ -55,6 +55,7 @@ export function upstashNode(redis: UpstashClient, options: UpstashNodeOptions = 
       "minReplicas does not work over HTTP, as WAIT needs a connection: remove it",
     );
   const { name = new URL(http.baseUrl).host, timeoutMs = 1_000 } = options;
+  linkSyncTokenHeader(http);
   return {
     name,
     timeoutMs,
