@@ -1,9 +1,14 @@
 import type { Command } from "@redlatch/core";
 import { isRefusal, markNotSent } from "./errors.ts";
-import { maskSecrets } from "./secrets.ts";
 
 /** The longest message of an error. A proxy may answer with a whole page. */
 const MAX_MESSAGE_LENGTH = 200;
+
+/** A token has at least 128 bits. Shorter arguments, such as numbers, stay readable. */
+const MIN_TOKEN_LENGTH = 16;
+
+/** Any word of that length in a command may be a secret. Keys and host names with dashes stay readable. */
+const LONG_WORDS = /\w{16,}/g;
 
 /** The status with which Upstash passes on an error of Redis, unless the command is part of a pipeline. */
 const BAD_REQUEST = 400;
@@ -69,8 +74,8 @@ function toAnswer(json: unknown): Answer {
 
 function createError(answer: Answer, exchange: Exchange): Error {
   const description = describeFailure(answer, exchange);
-  const masked = maskSecrets(description, exchange.accessToken, exchange.commands);
-  const error = new Error(masked.slice(0, MAX_MESSAGE_LENGTH));
+  const message = maskSecrets(description, exchange).slice(0, MAX_MESSAGE_LENGTH);
+  const error = new Error(message);
   const hasResult = answer.result !== undefined;
   if (!hasResult && isRefusal(exchange.response.status, String(answer.error))) markNotSent(error);
   return error;
@@ -81,4 +86,21 @@ function describeFailure({ error }: Answer, { response, body }: Exchange): strin
   const isFromRedis = response.ok || response.status === BAD_REQUEST;
   if (isFromRedis && error) return String(error);
   return `HTTP ${response.status}: ${error ?? body}`;
+}
+
+/** Hides the access token and the tokens of locks, which an error may quote from the request. */
+function maskSecrets(text: string, { accessToken, commands }: Exchange): string {
+  const requestText = [accessToken, ...commands.flat()].join(" ");
+  const longWords = new Set(requestText.match(LONG_WORDS));
+  const lockTokens = commands.map(readLockToken).filter(({ length }) => length >= MIN_TOKEN_LENGTH);
+  let masked = text;
+  for (const secret of [...lockTokens, accessToken, ...longWords])
+    masked = masked.replaceAll(secret, "***");
+  return masked;
+}
+
+/** The first argument of a script is the lock's value: `token` or `token:owner`. Other commands have no token. */
+function readLockToken([name, _script, keyCount, ...rest]: Command): string {
+  const value = name.startsWith("EVAL") ? rest[Number(keyCount)] : undefined;
+  return value?.split(":")[0] ?? "";
 }

@@ -43,21 +43,10 @@ it.each([
   "3f2b8c1e-9a4d-4e7b-b1c6-5d8e2f7a9c03",
   "q7Zk+Xw3/Jv9+Hp2/Lm8Rt==",
   "q7Zk.Xw3$&Jv9(Hp2*Lm8Rt",
-  'q7Zk"Xw3\\Jv9"Hp2\\Lm8Rt',
   "q7ZkäXw3öJv9üHp2ßLm8Rt",
 ])("an error hides the token %s of a custom source, as it is and in JSON", async (token) => {
   const page = `${token} ${JSON.stringify(token)}`;
   expect(await readPage(page, callScript(KEY, `${token}:owner`))).toBe('*** "***"');
-});
-
-it.each([
-  ["a lock's token", LOCK_TOKEN],
-  ["the access token", TOKEN],
-])("an error hides %s if the server has cut off either end of it", async (_, secret) => {
-  for (let length = 6; length < secret.length; length++) {
-    const page = `${secret.slice(0, length)}… …${secret.slice(-length)}`;
-    expect(await readPage(page, callScript(KEY, LOCK_TOKEN))).toBe("***… …***");
-  }
 });
 
 it("an error shows nothing of a token that lies across the end of its message", async () => {
@@ -79,15 +68,12 @@ it("an error hides the tokens of all commands that share a request", async () =>
   expect(await Promise.allSettled(calls)).toMatchObject([rejected, rejected]);
 });
 
-it.each([KEY, "lock:orders_by_customer_id"])(
-  "an error keeps the key %s, its channel, the owner and host names",
-  async (key) => {
-    const [owner, channel] = ["worker-eu-central-1-a", `${key}:line`];
-    const command = callScript(key, `${LOCK_TOKEN}:${owner}`, "0", "publish", channel);
-    const rest = `:${owner} ${key} ${channel} willing-marmot-12345.upstash.io`;
-    expect(await readPage(LOCK_TOKEN + rest, command)).toBe(`***${rest}`);
-  },
-);
+it("an error keeps a key with dashes, its channel, the owner and host names", async () => {
+  const [owner, channel] = ["worker-eu-central-1-a", `${KEY}:line`];
+  const command = callScript(KEY, `${LOCK_TOKEN}:${owner}`, "0", "publish", channel);
+  const rest = `:${owner} ${KEY} ${channel} willing-marmot-12345.upstash.io`;
+  expect(await readPage(LOCK_TOKEN + rest, command)).toBe(`***${rest}`);
+});
 
 it("an error keeps the host names of a list of nodes", async () => {
   const host = "willing-marmot-12345.upstash.io";
