@@ -9,11 +9,19 @@ const TICKS: Record<string, Tick> = {
   "a plain fake": () => {},
 };
 
-/** Like Jest, this leaves Node's own `process` alone. */
-const install = (name: string) =>
-  vi.stubGlobal("process", Object.create(process, { nextTick: { value: TICKS[name] } }));
+const realProcess = process;
 
-afterEach(() => void vi.unstubAllGlobals());
+/** Like Jest, this leaves Node's own `process` alone. The setter ignores vitest, which assigns to it for each message. */
+function install(name: string) {
+  const nextTick = { get: () => TICKS[name], set() {} };
+  vi.stubGlobal("process", Object.create(realProcess, { nextTick }));
+}
+
+afterEach(async () => {
+  // Vitest restores the function that it has found a tick later. That must not reach the real `process`.
+  await new Promise(setImmediate);
+  vi.unstubAllGlobals();
+});
 
 async function importUnder(name: string) {
   vi.resetModules();
@@ -62,4 +70,13 @@ it("a call runs once if a test runs its fake ticks, too", async () => {
   await new Promise(setImmediate);
   for (const tick of faked) tick();
   expect([faked.length, call.mock.calls.length]).toEqual([1, 1]);
+});
+
+it("a fake with a clock gets no tick, which a test would count as a timer left behind", async () => {
+  const { nextTick } = await importUnder("real");
+  const fake = Object.assign(vi.fn(), { clock: {} });
+  TICKS["counting"] = fake;
+  install("counting");
+  nextTick(() => {});
+  expect(fake).not.toHaveBeenCalled();
 });

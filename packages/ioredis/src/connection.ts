@@ -13,9 +13,9 @@ import { createBatching, guardInnerConnections, ignoreLaterErrors, unrefSocket }
 
 /** ioredis emits the events of a new connection through `process.nextTick`. */
 const FAKED_NEXT_TICK =
-  'process.nextTick is faked, so locks hang while ioredis opens their connection. In Jest, use jest.useFakeTimers({ doNotFake: ["nextTick"] })';
+  'process.nextTick is faked, so ioredis may never open the connection for locks. In Jest, use jest.useFakeTimers({ doNotFake: ["nextTick"] })';
 
-/** Opens a duplicate of the user's client. */
+/** Connects a client of duplicate.ts. */
 export function connect(driver: Driver, events: ConnectionEvents): Connection {
   if (isNextTickFaked()) warnOnce(FAKED_NEXT_TICK);
   unrefSocket(driver);

@@ -92,7 +92,7 @@ class Discovery {
   }
 }
 
-/** Every other route uses what the client knows now, provided that it works. Each begins with another Sentinel. */
+/** Every other route uses what the client knows now, provided that it works. The route also rotates the Sentinels. */
 function duplicateForRoute(client: Driver, route: number): Driver {
   const usesKnown = route % 2 === 1 && client.status === "ready";
   const listed = client.options.sentinels;

@@ -15,14 +15,13 @@ const atImport = readNextTick();
 
 /** `process.nextTick`, or a microtask without it. Works if fake timers are on now, or were on during the import. */
 export function nextTick(call: () => void): void {
-  const present = readNextTick();
+  const defers = [...new Set([atImport, readNextTick()])].filter((defer) => !isFake(defer));
   // A promise is the last resort: it runs so early that fewer commands share a write or a WAIT.
-  if (isFake(atImport) && isFake(present)) Promise.resolve().then(call);
-  else if (atImport === present) present(call);
-  else callFirstOf([atImport, present], call);
+  if (defers.length === 0) Promise.resolve().then(call);
+  else callFirstOf(defers, call);
 }
 
-/** Either may be a fake that cannot be recognised. */
+/** If there are two, either may be a fake without a clock. */
 function callFirstOf(defers: readonly Defer[], call: () => void): void {
   let wasCalled = false;
   const callOnce = (): void => {
