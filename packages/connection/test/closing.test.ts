@@ -20,14 +20,14 @@ it("close() ends both connections, rejects the commands in flight with its cause
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it("with `drains`, the connection takes no more commands, and ends after its last answer", async () => {
+it("with `drainMs`, the connection takes no more commands, and ends after its last answer", async () => {
   const { client, supervisor, server, send, listLogs, countCloses } = await superviseConnected();
   server.replies = { EVALSHA: delay(100) };
   const early = send("a");
   await pass(50);
   const late = send("b");
   client.isOpen = false;
-  supervisor.close({ drains: true });
+  supervisor.close({ drainMs: 1_000 });
   expect(await peek(send("c"))).toMatchObject({ code: "NOT_SENT" });
   expect(await peek(Promise.all([early, late]), 100)).toEqual([1, 1]);
   await pass(1);
@@ -35,54 +35,54 @@ it("with `drains`, the connection takes no more commands, and ends after its las
   expect(countCloses()).toEqual([1]);
 });
 
-it("with `drains`, a connection without commands in flight ends at once", async () => {
+it("with `drainMs`, a connection without commands in flight ends at once", async () => {
   const { supervisor, countCloses } = await superviseConnected();
-  supervisor.close({ drains: true });
+  supervisor.close({ drainMs: 1_000 });
   expect(countCloses()).toEqual([1]);
 });
 
-it("with `drains`, a hung server gets a second, and then its commands are rejected", async () => {
+it("with `drainMs`, a hung server gets that long, and then its commands are rejected", async () => {
   const { client, supervisor, server, send, countCloses } = await superviseConnected();
   server.hang();
   const reply = send();
   client.isOpen = false;
-  supervisor.close({ drains: true });
+  supervisor.close({ drainMs: 1_000 });
   expect(await peek(reply, 999)).toBe("pending");
   expect(await peek(reply, 1)).toMatchObject({ isConnectionLost: true });
   expect(countCloses()).toEqual([1]);
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it("with `drains`, a command that waits for a new connection is still sent", async () => {
+it("with `drainMs`, a command that waits for a new connection is still sent", async () => {
   const { client, supervisor, server, send, countCloses } = supervise();
   server.handshakeMs = 500;
   const reply = send();
   client.isOpen = false;
-  supervisor.close({ drains: true });
+  supervisor.close({ drainMs: 1_000 });
   expect(await peek(send())).toMatchObject({ code: "NOT_SENT" });
   expect(await peek(reply, 500)).toBe(1);
   await pass(500);
   expect(countCloses()).toEqual([1]);
 });
 
-it.each([true, false])(
-  "a command that waits for the probe of an idle connection is written before the close (drains: %s)",
-  async (drains) => {
+it.each([1_000, undefined])(
+  "a command that waits for the probe of an idle connection is written before the close (drainMs: %s)",
+  async (drainMs) => {
     const { client, supervisor, server, send, listLogs } = await superviseConnected();
     await pass(60_000);
     server.replies = { PTTL: delay(100) };
     send("a");
     client.isOpen = false;
-    supervisor.close({ drains });
+    supervisor.close({ drainMs });
     expect(listLogs()).toEqual([["PTTL a", "EVALSHA a"]]);
   },
 );
 
-it("with `drains`, a client that is opened again at once keeps its new connection", async () => {
+it("with `drainMs`, a client that is opened again at once keeps its new connection", async () => {
   const { supervisor, server, send, countCloses } = await superviseConnected();
   server.replies = { EVALSHA: delay(100) };
   send();
-  supervisor.close({ drains: true });
+  supervisor.close({ drainMs: 1_000 });
   supervisor.open();
   await pass(2_000);
   expect(countCloses()).toEqual([1, 0]);
@@ -93,7 +93,7 @@ it("a connection is closed only once if it is told to drain after its end", asyn
   server.hang();
   send();
   supervisor.close();
-  supervisor.close({ drains: true });
+  supervisor.close({ drainMs: 1_000 });
   await pass(1);
   expect(countCloses()).toEqual([1]);
 });

@@ -49,6 +49,7 @@ export interface Client extends Emitter {
 }
 
 export interface Pool extends Emitter {
+  readonly isClosing?: boolean;
   execute<T>(task: (client: Client) => Promise<T>): Promise<T>;
 }
 

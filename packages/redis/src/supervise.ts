@@ -6,10 +6,15 @@ import {
   sharedName,
   type UserClient,
 } from "@redlatch/connection";
-import { type Client, type Driver, isCluster, PLAIN_REPLY } from "./client.ts";
+import { type Client, type Driver, isCluster, isPool, PLAIN_REPLY } from "./client.ts";
 import { connect } from "./connection.ts";
 import { nodeName } from "./name.ts";
 import { watchSelect } from "./select.ts";
+
+/** `close()` lets the client's commands finish, so ours get some time, too. No event tells it from `destroy()`. */
+const DRAIN_MS = 1_000;
+/** A pool also closes clients that it no longer needs. That must not fail the commands of a slow server. */
+const POOL_DRAIN_MS = 10_000;
 
 /**
  * Returns the supervisor of a client, whose connections open and close with it.
@@ -29,12 +34,16 @@ export function getSupervisor(
       hidePassword(cause);
       if (!client.isOpen) supervisor.close({ cause });
     });
-    // `close()` lets the client's commands finish, and so do we. No event tells it from `destroy()`.
-    client.on("end", () => supervisor.close({ drains: true }));
+    client.on("end", () => supervisor.close({ drainMs: chooseDrainMs(owner) }));
     client.on("connect", () => supervisor.open());
     supervisor.open();
     return supervisor;
   });
+}
+
+function chooseDrainMs(owner: Driver | undefined): number {
+  const isPoolInUse = owner !== undefined && isPool(owner) && owner.isOpen && !owner.isClosing;
+  return isPoolInUse ? POOL_DRAIN_MS : DRAIN_MS;
 }
 
 function asUserClient(client: Client, owner: Driver | undefined): UserClient {

@@ -100,7 +100,7 @@ it("a command whose signal aborts while it waits for a client rejects with the r
   expect(client.duplicates).toEqual([]);
 });
 
-it("a command goes to another client if the pool closes the first before the connection for locks is open", async () => {
+it("a command goes to another client if the pool closes the first, and the connection for locks never opens", async () => {
   const first = createSlowClient();
   const pool = new FakePool(first);
   const reply = sendScript(nodeRedisNode(pool));
@@ -108,7 +108,7 @@ it("a command goes to another client if the pool closes the first before the con
   const second = new FakeClient();
   pool.lend = () => second;
   first.destroy();
-  await vi.advanceTimersByTimeAsync(1_000);
+  await vi.advanceTimersByTimeAsync(10_000);
   expect(await peek(reply)).toBe(1);
 });
 
@@ -126,10 +126,19 @@ async function sendSlowScript() {
 it("a command in flight gets its reply if the pool closes a client that it no longer needs", async () => {
   const { client, own, deliver, reply } = await sendSlowScript();
   client.destroy();
+  await vi.advanceTimersByTimeAsync(5_000);
   expect(own.isOpen).toBe(true);
   deliver("late");
   expect(await peek(reply)).toBe("late");
   await vi.advanceTimersByTimeAsync(1);
+  expect(own.isOpen).toBe(false);
+});
+
+it("a command in flight gets only a second while the whole pool is closing", async () => {
+  const { client, pool, own } = await sendSlowScript();
+  Object.assign(pool, { isClosing: true });
+  client.destroy();
+  await vi.advanceTimersByTimeAsync(1_000);
   expect(own.isOpen).toBe(false);
 });
 

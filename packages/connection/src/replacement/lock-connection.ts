@@ -17,14 +17,12 @@ const DENIED_RETRY_MS = 5_000;
 const REFUSED_RETRY_MS = 500;
 /** It grows to this while the server cannot store locks, which may last as long as the maintenance of a replica. */
 const MAX_REFUSED_RETRY_MS = 3_000;
-/** How long the commands that were called before the user's client closed may take to finish. */
-const DRAIN_MS = 1_000;
 
 export interface CloseOptions {
   /** Why the user's client has closed. */
   readonly cause?: unknown;
-  /** Whether commands that were already called get `DRAIN_MS` to finish. Otherwise they are rejected at once. */
-  readonly drains?: boolean;
+  /** How long the commands that were already called may take to finish. Without it they are rejected at once. */
+  readonly drainMs?: number | undefined;
 }
 
 /**
@@ -101,15 +99,15 @@ export class LockConnection {
     if (!this.#current?.isReady) this.#connectIfDue();
   }
 
-  close({ cause, drains }: CloseOptions): void {
+  close({ cause, drainMs }: CloseOptions): void {
     this.#cancelClose();
     this.#failureCause = cause;
     this.#failedAttemptMs = undefined;
     // There is no time to wait for the probe of an idle connection. It is probably alive.
     if (this.#current?.isReady) this.#waiting.dispatchAll();
-    if (drains && this.#isBusy) {
+    if (drainMs && this.#isBusy) {
       this.#current?.drain();
-      this.#cancelClose = after(DRAIN_MS, () => this.#closeAll(cause));
+      this.#cancelClose = after(drainMs, () => this.#closeAll(cause));
     } else {
       this.#closeAll(cause);
     }
@@ -164,9 +162,10 @@ export class LockConnection {
     });
   }
 
-  /** Whether a command waits for a connection, or for its answer on the current one. */
+  /** Whether a command waits for a connection, or for its answer. */
   get #isBusy(): boolean {
-    return !this.#waiting.isEmpty || Boolean(this.#current?.pendingCount);
+    const connections = [this.#current, ...this.#replaced];
+    return !this.#waiting.isEmpty || connections.some((connection) => connection?.pendingCount);
   }
 
   #closeAll(cause: unknown): void {
