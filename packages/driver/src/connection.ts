@@ -20,6 +20,10 @@ const CLOSED = "the connection was closed";
 /** Timeouts do not count, because the supervisor deals with silence. */
 const mayBeSocketError = (error: unknown): boolean => !isServerError(error) && !isUnanswered(error);
 
+/** A driver may reject all later commands with the same object, so that must not carry the mark. */
+const toUnanswered = (error: Error): Error =>
+  markUnanswered(new Error(error.message, { cause: error }));
+
 /**
  * Opens a connection of the user's driver, and gives it the form that the supervisor expects. The driver may throw
  * anything, forget commands, or never call `onClose`.
@@ -55,11 +59,10 @@ export class GuardedConnection implements Connection {
     });
   }
 
-  /** A connection for subscriptions takes no PING. It has no command to lose, so a doubt is enough to replace it. */
+  /** A connection for subscriptions takes no PING, so the supervisor finds out whether a new one does better. */
   subscribe(channel: string): Promise<unknown> {
     return this.#callOptional("subscribe", channel).catch((error) => {
-      if (mayBeSocketError(error)) this.#noteEnd(error);
-      throw error;
+      throw mayBeSocketError(error) ? toUnanswered(error) : error;
     });
   }
 
@@ -116,8 +119,7 @@ export class GuardedConnection implements Connection {
     const state = await this.#runningProbe;
     if (state === "lost") this.#noteEnd(error);
     if (state !== "unknown") throw error;
-    // A driver may reject all later commands with the same object, so that must not carry the mark.
-    throw markUnanswered(new Error(error.message, { cause: error }));
+    throw toUnanswered(error);
   }
 
   /** A client may queue the PING while it is offline. The vote would then time out, and lose its cause. */
