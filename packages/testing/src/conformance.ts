@@ -24,7 +24,7 @@ export type { LockScenario, ScenarioContext } from "./conformance/scenario.ts";
 /**
  * Test cases for the node of any driver, for any test runner. Each case sends real commands to one real server, with
  * unique keys, and deletes them. One case ends the node's connection, if it is an ordered node of `supervisedNode` or of
- * an adapter.
+ * an adapter. With a distant server, a case can take longer than the 5 seconds that vitest and Bun allow by default.
  *
  * @example
  * ```ts
@@ -34,7 +34,7 @@ export type { LockScenario, ScenarioContext } from "./conformance/scenario.ts";
  *
  * declare const driver: { send(command: string[]): Promise<unknown> };
  * const node = defineNode("redis-a", (command) => driver.send(command));
- * for (const { name, run } of conformanceCases) test(name, () => run(node));
+ * for (const { name, run } of conformanceCases) test(name, { timeout: 120_000 }, () => run(node));
  * ```
  */
 export const conformanceCases: readonly ConformanceCase[] = [
@@ -53,13 +53,14 @@ export const conformanceCases: readonly ConformanceCase[] = [
 
 /**
  * Test cases for a node whose server does not answer. They need a context that can silence the server, for example by
- * `CLIENT PAUSE`, and disturb all other users of that server.
+ * `CLIENT PAUSE`, and disturb all other users of that server. On a Cluster, the context has to silence every master.
  */
 export const silenceCases: readonly ConformanceCase[] = silentServerCases.map(scheduleCase);
 
 /**
  * Test cases for locks over several nodes: exclusion, extension, hand-over, loss, abort, close, semaphores and readers.
- * They use unique resources, so they may run at the same time.
+ * They use unique resources, so they may run at the same time. With a distant server, lower `cycles` and raise your test
+ * runner's timeout.
  *
  * @example
  * ```ts
@@ -67,7 +68,7 @@ export const silenceCases: readonly ConformanceCase[] = silentServerCases.map(sc
  * import { lockScenarios } from "@redlatch/testing/conformance";
  *
  * declare const nodes: RedisNode[];
- * await Promise.all(lockScenarios.map(({ run }) => run(nodes)));
+ * await Promise.all(lockScenarios.map(({ run }) => run(nodes, { cycles: 200 })));
  * ```
  */
 export const lockScenarios: readonly LockScenario[] = [

@@ -4,7 +4,8 @@ import type { RedisNode } from "@redlatch/core";
 export interface ConformanceContext {
   /**
    * Makes the server answer nothing for this many milliseconds while its connections stay open. Resolves when the
-   * server is silent. Needed for {@link silenceCases}. Use `CLIENT PAUSE` or SIGSTOP.
+   * server is silent. Needed for {@link silenceCases}. Use `CLIENT PAUSE` or SIGSTOP. On a Cluster, silence every
+   * master.
    */
   readonly silence?: ((ms: number) => Promise<unknown>) | undefined;
 }
