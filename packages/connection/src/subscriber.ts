@@ -8,7 +8,7 @@ import { IDLE_MS, SILENCE_MS } from "./time-limits.ts";
 
 /** The pause before a lost connection is opened again. */
 const RETRY_MS = 250;
-/** The pause after the server has turned a connection away, or a new connection has not helped. */
+/** The pause after the server has turned a connection away. */
 const DENIED_RETRY_MS = 5_000;
 /** How long subscriptions that the server refuses to end pile up before their connection is replaced. */
 const CLEANUP_MS = 1_000;
@@ -21,8 +21,6 @@ const CLEANUP_MS = 1_000;
 export class Subscriber {
   readonly #client: Connector;
   readonly #channels = new Map<string, Set<() => void>>();
-  /** The channels whose callers already have their subscription, and so will not try again. */
-  readonly #confirmedChannels = new Set<string>();
   #current: OwnConnection | undefined;
   /** Whether an unanswered subscription has cost a connection, and no call of `subscribe` has succeeded since. */
   #hasReplacedInVain = false;
@@ -49,13 +47,11 @@ export class Subscriber {
       await this.#subscribe(channel);
     } catch (error) {
       const isLoginRefused = isDenial(error, client) && !/NOPERM/.test(`${error}`);
-      // A Worker keeps no idle connection, so only the pause after a loss limits its new ones.
-      if (isLoginRefused || (isWorkerd() && isUnanswered(error))) this.#current?.close(error);
+      if (isLoginRefused) this.#current?.close(error);
       this.#removeListener(channel, onMessage);
       throw error;
     }
     this.#hasReplacedInVain = false;
-    this.#confirmedChannels.add(channel);
     return () => this.#endSubscription(channel, onMessage);
   }
 
@@ -88,7 +84,7 @@ export class Subscriber {
     if (earlier?.isReady && this.#mayReplace(earlier)) {
       const outcome = await trySubscribe(earlier, channel);
       if (outcome === "confirmed") return;
-      if (outcome === "unanswered") this.#hasReplacedInVain = true;
+      this.#hasReplacedInVain = true;
       if (earlier === this.#current) this.close();
       if (!client.isOpen) throw notSent(client.name, client, earlier.cause);
     }
@@ -126,12 +122,7 @@ export class Subscriber {
         .subscribe(channel)
         // A message may have been missed between the two connections.
         .then(() => this.#notify(channel))
-        .catch((error) => {
-          const isNeeded = connection === this.#current && this.#confirmedChannels.has(channel);
-          if (!isNeeded || !isUnanswered(error)) return;
-          this.#reopenAfter(this.#hasReplacedInVain ? DENIED_RETRY_MS : RETRY_MS);
-          this.#hasReplacedInVain = true;
-        });
+        .catch(() => {});
     }
   }
 
@@ -163,10 +154,7 @@ export class Subscriber {
   #removeListener(channel: string, listener: () => void): void {
     const listeners = this.#channels.get(channel);
     listeners?.delete(listener);
-    if (listeners?.size === 0) {
-      this.#channels.delete(channel);
-      this.#confirmedChannels.delete(channel);
-    }
+    if (listeners?.size === 0) this.#channels.delete(channel);
     if (this.#channels.size === 0) this.#beginIdleTime();
   }
 
@@ -218,16 +206,16 @@ export class Subscriber {
   }
 }
 
-/** Subscribes. The outcome is "unanswered" if the connection is silent, or the driver gives up. Rejects if the server refuses. */
+/** Subscribes, and resolves with "unanswered" if the connection is lost or silent. Rejects if the server refuses. */
 function trySubscribe(
   connection: OwnConnection,
   channel: string,
-): Promise<"confirmed" | "lost" | "unanswered"> {
+): Promise<"confirmed" | "unanswered"> {
   return new Promise((resolve, reject) => {
     const cancelTimeout = after(SILENCE_MS, () => resolve("unanswered"));
     const onError = (error: unknown): void => {
-      if (!connection.isReady || isConnectionLost(error)) resolve("lost");
-      else if (isUnanswered(error)) resolve("unanswered");
+      if (!connection.isReady || isConnectionLost(error) || isUnanswered(error))
+        resolve("unanswered");
       else reject(error);
     };
     connection.driver

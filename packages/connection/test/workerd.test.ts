@@ -97,16 +97,6 @@ it("in workerd, a slow SUBSCRIBE does not cost another of the request's few conn
   expect(countCloses()).toEqual([0]);
 });
 
-it("in workerd, a subscription that the driver gives up on ends its connection, and the next one opens after 250 ms", async () => {
-  const { supervisor, server, listen, listStartsMs } = supervise();
-  server.replies = { SUBSCRIBE: new Error("Command timed out") };
-  await peek(supervisor.subscribe("a", vi.fn()), 249);
-  server.replies = {};
-  expect(await peek(supervisor.subscribe("a", vi.fn()), 1)).toMatchObject({ code: "NOT_SENT" });
-  await listen("a");
-  expect(listStartsMs()).toEqual([0, 250]);
-});
-
 it("in workerd, a request that finds a new primary moves only its own subscriptions", async () => {
   const { server, send, listen, moveAddress } = supervise();
   for (request of [1, 2]) await listen(`channel-${request}`);

@@ -134,22 +134,6 @@ it("a channel that always fails costs one more connection, and the others are st
   expect(countConnections()).toBe(2);
 });
 
-it("a subscription that cannot be restored is tried again after 250 ms, and then every five seconds", async () => {
-  const { node, driver, countConnections, findNewest } = setUp(work);
-  const listener = vi.fn();
-  await node.subscribe!("a", listener);
-  driver.subscribe = brokenPipe;
-  findNewest().onClose();
-  await pass(500);
-  expect(countConnections()).toBe(3);
-  await pass(10_000);
-  expect(countConnections()).toBe(5);
-  driver.subscribe = work;
-  await pass(60_000);
-  expect(listener).toHaveBeenCalledOnce();
-  expect(countConnections()).toBe(6);
-});
-
 it("node.close() leaves no timer while subscribe fails", async () => {
   const { node, driver } = setUp(work);
   await node.subscribe!("a", () => {});
