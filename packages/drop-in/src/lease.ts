@@ -62,6 +62,7 @@ export class Lease extends BaseLease {
   watch(onLoss: ((error: RedlockError) => void) | undefined): void {
     this.#onLoss = onLoss;
     if (this.notice.loss) this.afterLoss();
+    else if (this.status() === "ended") this.expire();
     else this.schedule();
   }
 

@@ -63,8 +63,11 @@ export class QuorumLeaderTerm implements LeaderTerm {
   /** Aborts the work if the leader has not renewed in time. The lease is still renewed while that work ends. */
   #check(): number {
     const { resources, nodeGroup, extender } = this.#leaseState;
-    // A lost lease has aborted the signal already.
-    if (!this.#leaseState.remainingMs()) return 0;
+    if (this.#leaseState.status() !== "held") {
+      // The loss of the lease aborts the signal.
+      this.#leaseState.expire();
+      return 0;
+    }
     const leftMs = remainingMs(this.#leadsUntil, readClocks(nodeGroup.clock));
     if (leftMs > 0) return leftMs;
     this.abort(

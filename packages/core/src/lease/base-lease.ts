@@ -5,21 +5,21 @@ import { receivedVotes, type Vote, type VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { setCallerStack } from "../runtime/caller-stack.ts";
 import { type Instant, readClocks, WATCH_STEP_MS } from "../runtime/clock.ts";
-import type { HeldLock } from "../waiting/held-lock.ts";
+import type { HeldLock, LeaseStatus } from "../waiting/held-lock.ts";
 import { type ExtendedLease, Extender } from "./extender.ts";
 import { LossNotice } from "./loss-notice.ts";
 
 /** Within this many turns of the event loop, answers that have arrived are read. */
 const READING_TURNS = 3;
 
-/** The remaining time of a lease that an unread answer may have extended: more than 0, but nobody knows how much. */
-export const UNKNOWN: number = Number.MIN_VALUE;
-
 export type LeaseEnd = "released" | "lost" | "handed over";
 
 /**
  * How long a lock is valid. The lease is held, and `renew` moves its deadline, until it ends for good. Knows nothing of
  * other tasks: the leases of a Redlock are a `LeaseState`.
+ *
+ * `status` and `remainingMs` only ask. Code that tells the holder that its time is over, or lets another task in, calls
+ * `expire` first, so that neither a late answer nor a clock that is set back can revive the lease.
  */
 export abstract class BaseLease implements ExtendedLease {
   readonly nodeGroup: NodeGroup;
@@ -49,20 +49,21 @@ export abstract class BaseLease implements ExtendedLease {
     return this.#deadline;
   }
 
-  /** How long the lease lasts by both clocks, or 0. Once it has returned 0, the lease is lost for good. */
-  remainingMs(): number {
-    if (this.state !== "held") return 0;
-    const leftMs = this.untilDeadlineMs();
-    if (leftMs > 0) return leftMs;
-    this.lose(...this.describeExpiry());
-    return 0;
+  status(): LeaseStatus {
+    if (this.state !== "held") return "ended";
+    if (this.untilDeadlineMs() > 0) return "held";
+    return this.extender.isRunning ? "unsure" : "ended";
   }
 
-  /** Like `remainingMs`, but does not end a lease that an unread answer may have extended. Only its holder may do that. */
-  possibleMs(): number {
-    return this.extender.isRunning && this.state === "held" && this.untilDeadlineMs() <= 0
-      ? UNKNOWN
-      : this.remainingMs();
+  /** How long the lease lasts by both clocks. 0 unless its status is `held`. */
+  remainingMs(): number {
+    if (this.state !== "held") return 0;
+    return Math.max(0, this.untilDeadlineMs());
+  }
+
+  /** Ends a lease whose deadline has passed, unless it has ended already. Runs the listeners of its loss. */
+  expire(): void {
+    if (this.state === "held") this.lose(...this.describeExpiry());
   }
 
   /** Why the lease is not held, to be thrown by the call that needs it. That shows the program the lease's end. */
@@ -106,11 +107,12 @@ export abstract class BaseLease implements ExtendedLease {
   }
 
   /** Schedules the next check: for the deadline or the next extension, after a second at the latest. */
-  schedule(leftMs: number = this.possibleMs()): void {
+  schedule(): void {
     this.#cancelTimer?.();
-    if (leftMs === 0) return;
-    const dueMs = Math.min(this.extender.dueMs(), this.extender.unreadMs());
-    const stepMs = leftMs === UNKNOWN ? 0 : Math.max(0, Math.min(WATCH_STEP_MS, leftMs, dueMs));
+    if (this.state !== "held") return;
+    const { extender } = this;
+    const dueMs = Math.min(this.untilDeadlineMs(), extender.dueMs(), extender.unreadMs());
+    const stepMs = Math.max(0, Math.min(WATCH_STEP_MS, dueMs));
     this.#cancelTimer = this.startTimer(stepMs, () => this.#check());
   }
 
@@ -135,11 +137,15 @@ export abstract class BaseLease implements ExtendedLease {
 
   #check(): void {
     this.notice.catchUp();
-    const mayBeUnread = this.possibleMs() === UNKNOWN && this.#unreadTurns++ < READING_TURNS;
-    if (mayBeUnread || this.remainingMs()) {
-      this.extender.extendUnread();
-      if (!mayBeUnread) this.extender.extendIfDue();
+    const status = this.status();
+    const waitsForAnswers = status === "unsure" && this.#unreadTurns < READING_TURNS;
+    if (status !== "held" && !waitsForAnswers) {
+      this.expire();
+      return;
     }
+    if (waitsForAnswers) this.#unreadTurns++;
+    this.extender.extendUnread();
+    if (status === "held") this.extender.extendIfDue();
     this.schedule();
   }
 }

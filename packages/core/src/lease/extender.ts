@@ -54,7 +54,6 @@ export interface ExtendedLease extends QueuedLease {
   readonly settings: Settings;
   readonly resources: readonly string[];
   readonly deadline: Instant;
-  remainingMs(): number;
   notHeldError(): RedlockError;
   renew(deadline: Instant, votes: Readonly<VotesByNode>): void;
   lose(why: string, votes: readonly Vote[]): void;
@@ -153,7 +152,7 @@ export class Extender {
   async extendIfDue(): Promise<void> {
     const lease = this.#lease;
     // Does not wait for a timer if the next one is due: a busy process may not get to it before the keys expire.
-    while (this.dueMs() <= 0 && lease.possibleMs()) {
+    while (this.dueMs() <= 0 && lease.status() !== "ended") {
       const started = this.#now();
       if (this.#holdLimitMs(started) <= 0) {
         this.#limit = new HoldLimitError(lease.resources, lease.settings.maxHoldMs);
@@ -164,7 +163,7 @@ export class Extender {
       this.#dueAt = laterBy(started, Infinity);
       // Automatic extension may end while this one waits for another.
       const extension = await this.#queue(async () =>
-        this.#isAutomatic && lease.possibleMs() >= 1 ? this.#extendOnce(this.#ttlMs) : undefined,
+        this.#isAutomatic && lease.remainingMs() >= 1 ? this.#extendOnce(this.#ttlMs) : undefined,
       );
       const [ttlMs, now] = [this.#ttlMs, this.#now()];
       // After an extension with a longer TTL, a usual one would not move the deadline for a while.
@@ -228,7 +227,10 @@ export class Extender {
   /** Asks all nodes once to extend the keys, within `leftMs`. Sends nothing once the Redlock is closed. */
   async #runRound(ttlMs: number, leftMs: number): Promise<Extension> {
     const lease = this.#lease;
-    if (leftMs <= 0) return { outcome: "lost", votes: [] };
+    if (leftMs <= 0) {
+      lease.expire();
+      return { outcome: "lost", votes: [] };
+    }
     if (lease.nodeGroup.background.isClosed) return { outcome: "unknown", votes: [] };
     const from = this.#now();
     this.#sentMs = from.monotonicMs;
@@ -250,9 +252,10 @@ export class Extender {
     if (majority === "no") lease.lose(this.#describeDenial(), votes);
     if (majority === "yes")
       lease.renew(deadlineAfter(from, ttlMs, lease.settings.driftFactor), votesByNode);
-    // If there is a later round, that one decides whether the lease has expired.
-    if (!(this.#sentMs > from.monotonicMs ? lease.possibleMs() : lease.remainingMs()))
-      return { outcome: "lost", votes };
+    // Only the answers to a later round could still save a lease that is past its deadline.
+    const hasLaterRound = this.#sentMs > from.monotonicMs;
+    if (lease.status() === "unsure" && !hasLaterRound) lease.expire();
+    if (lease.status() === "ended") return { outcome: "lost", votes };
     if (majority !== "yes") return { outcome: "unknown", votes };
     broadcast.complete().then(() => repairFreeNodes(lease, broadcast.votes));
     return { outcome: "renewed", votes };

@@ -7,10 +7,10 @@ import { readClocks } from "../runtime/clock.ts";
 import type { Link, LinkedList } from "../runtime/linked-list.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
-import type { HeldLock } from "../waiting/held-lock.ts";
+import type { HeldLock, LeaseStatus } from "../waiting/held-lock.ts";
 import type { Subscriptions } from "../waiting/subscriptions.ts";
 import type { Turn } from "../waiting/turn.ts";
-import { BaseLease, type LeaseEnd, UNKNOWN } from "./base-lease.ts";
+import { BaseLease, type LeaseEnd } from "./base-lease.ts";
 import { remainingMinHoldMs, wereKeysGone } from "./release.ts";
 
 const collected =
@@ -50,20 +50,24 @@ export class LeaseState extends BaseLease {
     this.#link = host.leases.add(this);
     host.leaseCount.add();
     turn.hold(this);
-    this.schedule(leftMs);
+    this.schedule();
   }
 
   /** Releases once; further calls get the same answer. Never rejects. */
   release(minHoldMs: number = this.settings.minHoldMs): Promise<ReleaseOutcome> {
+    const status = this.status();
     // Comes first: a listener of `lost` may call `release`, too.
-    const leftMs = this.possibleMs();
-    this.#release ??= this.#startRelease(leftMs, minHoldMs);
+    if (status === "ended") this.expire();
+    this.#release ??= this.#startRelease(status, minHoldMs);
     return this.#release;
   }
 
   /** Ends the lease, because another process takes it over. */
   handOver(): void {
-    if (!this.remainingMs()) throw this.notHeldError();
+    if (this.status() !== "held") {
+      this.expire();
+      throw this.notHeldError();
+    }
     this.end("handed over");
     this.lock.claim.letGo();
     this.nodeGroup.events.emit("handedOver", { resources: this.resources });
@@ -77,7 +81,7 @@ export class LeaseState extends BaseLease {
   }
 
   onGarbageCollected(): void {
-    if (!this.remainingMs()) return;
+    if (this.status() !== "held") return;
     this.extender.stop();
     this.nodeGroup.events.emit("unreleased", { resources: this.resources });
   }
@@ -103,27 +107,28 @@ export class LeaseState extends BaseLease {
     if (state !== "released") this.#turn.end();
   }
 
-  async #startRelease(leftMs: number, minHoldMs: number): Promise<ReleaseOutcome> {
+  async #startRelease(status: LeaseStatus, minHoldMs: number): Promise<ReleaseOutcome> {
     if (this.state === "handed over") return "expired";
-    if (leftMs) this.end("released");
+    const wasLost = status === "ended";
+    if (!wasLost) this.end("released");
     const { lock, deadline, resources } = this;
     const now = readClocks(this.nodeGroup.clock);
-    const keepMs = leftMs > 0 ? remainingMinHoldMs(lock, minHoldMs, now) : 0;
+    const keepMs = wasLost ? 0 : remainingMinHoldMs(lock, minHoldMs, now);
     const { ttlMs } = this.extender;
-    const broadcast = this.#turn.release({ lock, deadline, ttlMs, leftMs, keepMs, now });
+    const broadcast = this.#turn.release({ lock, deadline, ttlMs, wasLost, keepMs, now });
     const outcome = RELEASE_OUTCOMES[(await broadcast?.until(majorityAnswer)) ?? "yes"];
-    if (leftMs === UNKNOWN && broadcast) await lock.claim.keyStates.untilKept(broadcast);
+    if (status === "unsure" && broadcast) await lock.claim.keyStates.untilKept(broadcast);
     // The local waiters of other locks are all in the queue, and listen to no channel.
     const { hasSeveralHolders, wakesAll, channels } = this.#turn.primitive;
     if (hasSeveralHolders || wakesAll)
       this.#host.subscriptions.notifyLocally(channels[0] as string);
     const votesByNode = broadcast?.votesByNode ?? [];
     const votes = receivedVotes(votesByNode);
-    if (leftMs === UNKNOWN && !lock.claim.keyStates.haveKept(votesByNode)) {
+    if (status === "unsure" && !lock.claim.keyStates.haveKept(votesByNode)) {
       this.notice.report(...this.describeExpiry());
     } else if (
       outcome === "expired" &&
-      leftMs &&
+      !wasLost &&
       this.untilDeadlineMs() > 0 &&
       wereKeysGone(lock.claim, votesByNode)
     ) {

@@ -79,7 +79,7 @@ export class Lease<out Fencing extends boolean = boolean> {
   /** How long the lease lasts, in milliseconds. 0 after it was lost, released or handed over. Reads the clocks. */
   remainingMs(): number {
     const { notice } = this.#leaseState;
-    const leftMs = this.#leaseState.remainingMs();
+    const leftMs = readRemainingMs(this.#leaseState);
     notice.watch();
     if (leftMs === 0) notice.showEnd();
     return leftMs;
@@ -204,7 +204,7 @@ export class Lease<out Fencing extends boolean = boolean> {
   } {
     const { resources, fencingToken } = this;
     const deadline = this.#leaseState.deadline.wallMs;
-    const remainingMs = this.#leaseState.remainingMs();
+    const remainingMs = readRemainingMs(this.#leaseState);
     return { resources, fencingToken, deadline, remainingMs, held: remainingMs > 0 };
   }
 
@@ -225,6 +225,13 @@ export class Lease<out Fencing extends boolean = boolean> {
       };
     }
   }
+}
+
+/** Reads the time for the holder. A lease that the holder has seen as lost has to stay lost. */
+function readRemainingMs(leaseState: LeaseState): number {
+  const leftMs = leaseState.remainingMs();
+  if (leftMs === 0) leaseState.expire();
+  return leftMs;
 }
 
 /** Creates the lease for the caller, and notices if the caller forgets to release it. */

@@ -9,7 +9,7 @@ const REPAIR_AGAIN_AT = 1 / 20;
 /** After a renewal, sets the keys again on all nodes that have none. */
 export function repairFreeNodes(lease: QueuedLease, votes: readonly Vote[]): void {
   votes.forEach((vote, index) => {
-    if (vote.outcome === "denied" && vote.free) lease.lock.claim.repair(index, lease.possibleMs());
+    if (vote.outcome === "denied" && vote.free) lease.lock.claim.repair(index, lease.remainingMs());
   });
 }
 
@@ -30,12 +30,12 @@ export async function repairAbsentNodes(
   let missing =
     quorumSize(nodes.length) - votes.filter(({ outcome }) => outcome === "granted").length;
   if (absent.length < missing) return false;
-  const limitMs = Math.min(roundTimeoutMs(nodes, claim.settings), lease.possibleMs());
+  const limitMs = Math.min(roundTimeoutMs(nodes, claim.settings), lease.remainingMs());
   let isOver = false;
   await background.sleep(limitMs, (end) => {
     const send = (index: number): void => {
       if (isOver || background.isClosed) return;
-      claim.repair(index, lease.possibleMs(), ({ outcome }) => {
+      claim.repair(index, lease.remainingMs(), ({ outcome }) => {
         if (outcome === "granted" && --missing <= 0) end();
         if (outcome !== "denied" || isOver) return;
         background.schedule(1 + limitMs * REPAIR_AGAIN_AT * claim.settings.random.uniform(), () =>

@@ -24,7 +24,8 @@ export async function useLease<Value, Fencing extends boolean>(
     leaseState.nodeGroup.warnings.printIfGenerator(value, leaseState.resources);
   } finally {
     removeListener?.();
-    const leavesKeys = keepLostKeys && !leaseState.possibleMs() && notice.loss;
+    if (leaseState.status() === "ended") leaseState.expire();
+    const leavesKeys = keepLostKeys && notice.loss !== undefined;
     if (!leavesKeys) await leaseState.release();
     notice.warnIfUnseen();
   }

@@ -11,9 +11,17 @@ export interface HeldLock {
   readonly heldSince: Instant;
 }
 
+/**
+ * What the clocks say about a lease. It is `unsure` if its deadline has passed while an extension runs: an answer that
+ * this process has not read yet may have extended it.
+ */
+export type LeaseStatus = "held" | "unsure" | "ended";
+
 /** What the local queue knows of a lease. */
 export interface QueuedLease {
   readonly lock: HeldLock;
-  /** How long it may still last. A lease that finds out here that it has expired leaves the queue. */
-  possibleMs(): number;
+  status(): LeaseStatus;
+  remainingMs(): number;
+  /** Ends a lease whose deadline has passed. It then leaves the queue. */
+  expire(): void;
 }

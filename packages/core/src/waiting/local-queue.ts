@@ -1,6 +1,6 @@
 import { getWeight } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
-import { findHolder, findPredecessor, mayPass, type Queues } from "./precedence.ts";
+import { findPredecessor, mayPass, type Queues } from "./precedence.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
 import type { AttemptRecord } from "./shared-attempts.ts";
@@ -67,7 +67,11 @@ export class LocalQueue {
    * @param isLast - Whether this is the last attempt. It need not respect reservations, and may pass other calls.
    */
   begin(entry: QueueEntry, isLast = false): QueueEntry | undefined {
-    this.#removeExpiredHolders(entry);
+    // Parked for this moment, so that later calls do not take the room that an expired holder leaves.
+    entry.onTurn = undefined;
+    entry.isParked = true;
+    this.expireHolders(entry);
+    entry.isParked = false;
     const predecessor = findPredecessor(this.#queues, entry, isLast);
     if (predecessor && isLast && mayPass(this.#queues, entry)) {
       // The call does not count as a competitor, or a stream of such calls would keep the others from their turn. It
@@ -79,9 +83,18 @@ export class LocalQueue {
     return predecessor;
   }
 
+  /** Lets the holders in the way of a call expire if their deadline has passed. Their timers may be late. */
+  expireHolders({ primitive }: QueueEntry): void {
+    for (const name of primitive.queues) {
+      const lease = this.#queues.get(name)?.findHolder(getWeight(primitive))?.lease;
+      if (lease?.status() === "ended") lease.expire();
+    }
+  }
+
   /** Calls `onTurn` when the call may compete. With `reserves`, later calls do not take its resources meanwhile. */
   park(entry: QueueEntry, onTurn: (() => void) | undefined, reserves = false): void {
     entry.onTurn = onTurn;
+    entry.isParked = onTurn !== undefined;
     entry.reserves = reserves;
     if (!reserves) this.#unblock(entry);
   }
@@ -131,7 +144,7 @@ export class LocalQueue {
     const { queues } = entry.primitive;
     entry.number = undefined;
     for (const name of queues) this.#queues.get(name)?.deleteWaiting(entry);
-    if (successor?.onTurn) this.#wake(successor, succession);
+    if (successor?.isParked) this.#wake(successor, succession);
     this.#activate(entry, []);
     this.#unblock(entry);
     for (const name of queues) this.#deleteIfEmpty(name);
@@ -189,14 +202,6 @@ export class LocalQueue {
     return succession;
   }
 
-  /** A lease that is asked for its time, and has expired, leaves the queue. `entry` may get the room that this makes. */
-  #removeExpiredHolders(entry: QueueEntry): void {
-    // The empty callback marks the call as parked, so that `#admit` may choose it.
-    entry.onTurn = () => {};
-    findHolder(this.#queues, entry.primitive.queues, getWeight(entry.primitive));
-    entry.onTurn = undefined;
-  }
-
   /** Makes a call compete or hold in these queues and no others. */
   #activate(entry: QueueEntry, names: readonly string[]): void {
     const before = entry.activeIn;
@@ -241,7 +246,7 @@ export class LocalQueue {
     if (!queue) return;
     for (const next of queue.waiting) {
       if (queue.isFull(1) || queue.competitors >= queue.waitingCount) return;
-      if (next.onTurn && !findPredecessor(this.#queues, next)) this.#wake(next, succession);
+      if (next.isParked && !findPredecessor(this.#queues, next)) this.#wake(next, succession);
       if (next.blocksLaterCalls && next.isKeptWaiting) {
         next.hasBlocked = true;
         return;
@@ -252,6 +257,7 @@ export class LocalQueue {
   #wake(entry: QueueEntry, succession?: Succession): void {
     const { onTurn } = entry;
     entry.onTurn = undefined;
+    entry.isParked = false;
     entry.succession = succession;
     this.#activate(entry, entry.primitive.queues);
     onTurn?.();

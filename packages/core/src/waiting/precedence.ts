@@ -74,7 +74,7 @@ export function findNextTask(
   for (const next of waiting) {
     const wantsTheSame = next.isWithin(holder) && holder.isWithin(next);
     if (wantsTheSame && next.primitive.mayFollow?.(held) === false) break;
-    const canBegin = next.onTurn !== undefined && !findPredecessor(all, next, false, holder);
+    const canBegin = next.isParked && !findPredecessor(all, next, false, holder);
     if (wantsTheSame && canBegin) return next;
     // A call for other resources is passed only if it cannot begin yet.
     if (wantsTheSame || canBegin) break;
@@ -92,16 +92,10 @@ export function throwIfObstructed(all: Queues, entry: QueueEntry): void {
 }
 
 /** A holder in this process, if the holders leave no room for this weight in one of these queues. */
-export function findHolder(
-  all: Queues,
-  names: readonly string[],
-  weight = 1,
-): QueueEntry | undefined {
+function findHolder(all: Queues, names: readonly string[], weight: number): QueueEntry | undefined {
   for (const name of names) {
-    const queue = all.get(name);
-    if (!queue?.isHeld(weight)) continue;
-    const holder = queue.active.find(({ lease }) => lease);
-    if (holder?.lease?.possibleMs()) return holder;
+    const holder = all.get(name)?.findHolder(weight);
+    if (holder && holder.lease?.status() !== "ended") return holder;
   }
   return undefined;
 }

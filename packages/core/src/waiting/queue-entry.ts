@@ -30,7 +30,8 @@ export class QueueEntry {
   succession: Succession | undefined;
   /** Undefined unless it has come behind another call for its one resource. */
   arrival: Arrival | undefined;
-  /** Called when its turn comes. Undefined unless it waits for that. */
+  /** Whether it takes its turn as soon as there is room, and what wakes it then. */
+  isParked = false;
   onTurn: (() => void) | undefined;
   /** Whether later calls leave it its resources, although it cannot have all of them yet. */
   reserves = false;
@@ -85,12 +86,12 @@ export class QueueEntry {
     // A holder in this process knows best, and then this call's own last attempt.
     const prefersOwnAttempt = !predecessor.lease && this.createRefusal !== undefined;
     const { lease, createRefusal } = prefersOwnAttempt ? this : predecessor;
-    const remainingMs = lease?.possibleMs();
-    const isLocal = Boolean(remainingMs);
+    const isLocal = lease !== undefined && lease.status() !== "ended";
     if (!isLocal && createRefusal) return createRefusal(resources);
     const owner = lease?.lock.owner;
     return new ResourceHeldError(resources, lease?.lock.claim.votes, {
-      remainingMs,
+      // An unsure lease is still in the way, so its time must not read as over.
+      remainingMs: isLocal ? Math.max(1, lease.remainingMs()) : lease?.remainingMs(),
       owner,
       isLocal,
       weight: this.primitive.weight,

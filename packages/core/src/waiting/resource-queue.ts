@@ -119,6 +119,12 @@ export class ResourceQueue {
     return this.hasRoom(weight) || isAnyRefused;
   }
 
+  /** The oldest holder, if the holders leave no room for this weight. */
+  findHolder(weight: number): QueueEntry | undefined {
+    if (!this.isHeld(weight)) return undefined;
+    return this.active.find(({ lease }) => lease !== undefined);
+  }
+
   /** The call for which others wait while the queue is full: the last competitor, or else the last holder. */
   findBlocker(): QueueEntry | undefined {
     if (this.competitors > 0) return this.active.findLast(({ lease }) => lease === undefined);

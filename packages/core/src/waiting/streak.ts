@@ -1,4 +1,5 @@
 import type { Settings } from "../base/settings.ts";
+import { remainingMs } from "../base/validity.ts";
 import type { Instant } from "../runtime/clock.ts";
 import type { HeldLock } from "./held-lock.ts";
 import type { Place } from "./place.ts";
@@ -44,8 +45,7 @@ export interface EndedLease {
   /** Its deadline and TTL after all extensions. */
   readonly deadline: Instant;
   readonly ttlMs: number;
-  /** How long it would have lasted. 0 if it was lost. */
-  readonly leftMs: number;
+  readonly wasLost: boolean;
   /** How long its keys have to stay because of `minHoldMs`. */
   readonly keepMs: number;
   readonly now: Instant;
@@ -82,7 +82,7 @@ export const continueStreak = ({ sinceMs, untilMs, successors }: Streak): Streak
  * @param next - The settings of the next task.
  */
 export function canReuseKeys(
-  { lock, ttlMs, leftMs }: EndedLease,
+  { lock, deadline, ttlMs, now }: EndedLease,
   previous: Settings,
   next: Settings,
 ): boolean {
@@ -93,7 +93,7 @@ export function canReuseKeys(
     !keyStates.isExtending &&
     lock.owner === next.owner &&
     ttlMs === next.ttlMs &&
-    leftMs >= FRESH * ttlMs &&
+    remainingMs(deadline, now) >= FRESH * ttlMs &&
     // An extension can have asked for more. If the next holder crashed, its keys would outlive its TTL.
     keyStates.leftMs <= ttlMs &&
     KEY_OPTIONS.every((name) => previous[name] === next[name])

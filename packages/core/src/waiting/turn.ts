@@ -203,9 +203,9 @@ export class Turn {
    */
   release(lease: EndedLease): Broadcast | undefined {
     const { queue, entry, primitive, settings } = this;
-    const { lock, deadline, leftMs, keepMs, now } = lease;
+    const { lock, deadline, wasLost, keepMs, now } = lease;
     const streak = this.#streak as Streak;
-    const mayPassOn = leftMs > 0 && keepMs === 0;
+    const mayPassOn = !wasLost && keepMs === 0;
     const nextTask = mayPassOn
       ? findNextTask(queue.queues, entry, lock.claim.primitive)
       : undefined;
@@ -275,6 +275,7 @@ export class ImmediateTurn extends Turn {
   override request(): void {}
 
   override tryBegin(): boolean {
+    this.queue.expireHolders(this.entry);
     throwIfObstructed(this.queue.queues, this.entry);
     return true;
   }

@@ -75,6 +75,7 @@ class PermitTurn extends Turn {
   override tryBegin(wait: CancellableWait): boolean {
     if (!this.mayHold()) this.#stepBack();
     if (this.#isTry) {
+      this.queue.expireHolders(this.entry);
       throwIfObstructed(this.queue.queues, this.entry);
     } else {
       const hasBegun = super.tryBegin(wait);
