@@ -109,7 +109,8 @@ export interface CallOptions<Fencing extends boolean = boolean> {
    * have taken them over, which is possible with redlock and redis-semaphore. An explicit call of `release` still
    * deletes them.
    *
-   * @defaultValue false: the keys are deleted, so that others need not wait for them
+   * @defaultValue false: the keys are deleted, so that others need not wait for them. If the deadline passes during
+   *   the work of `using`, that happens when the work returns
    */
   readonly keepLostKeys?: boolean | undefined;
   /** A label for the holder, which other clients see in errors, events and `inspect`. Do not put secrets in it. */

@@ -7,7 +7,7 @@ import { setCallerStack } from "../runtime/caller-stack.ts";
 import { type Instant, readClocks, WATCH_STEP_MS } from "../runtime/clock.ts";
 import type { HeldLock, LeaseStatus } from "../waiting/held-lock.ts";
 import { type ExtendedLease, Extender } from "./extender.ts";
-import { LossNotice } from "./loss-notice.ts";
+import { type Loss, LossNotice } from "./loss-notice.ts";
 
 /** Within this many turns of the event loop, answers that have arrived are read. */
 const READING_TURNS = 3;
@@ -29,6 +29,8 @@ export abstract class BaseLease implements ExtendedLease {
   readonly extender: Extender;
   readonly notice: LossNotice;
   protected state: "held" | LeaseEnd = "held";
+  /** Whether the keys stay on the nodes when the deadline passes. */
+  protected keepsKeysAtDeadline: boolean;
   #deadline: Instant;
   #cancelTimer: (() => void) | undefined;
   /** For how many turns of the event loop the deadline has passed while answers may have been unread. */
@@ -40,6 +42,7 @@ export abstract class BaseLease implements ExtendedLease {
     this.settings = settings;
     this.resources = resources;
     this.lock = lock;
+    this.keepsKeysAtDeadline = settings.keepLostKeys;
     this.#deadline = lock.deadline;
     this.extender = new Extender(this, leftMs);
     this.notice = new LossNotice(this.nodeGroup, resources);
@@ -63,7 +66,8 @@ export abstract class BaseLease implements ExtendedLease {
 
   /** Ends a lease whose deadline has passed, unless it has ended already. Runs the listeners of its loss. */
   expire(): void {
-    if (this.state === "held") this.lose(...this.describeExpiry());
+    if (this.state !== "held") return;
+    this.#endAsLost(this.describeExpiry(), { keepsKeys: this.keepsKeysAtDeadline });
   }
 
   /** Why the lease is not held, to be thrown by the call that needs it. That shows the program the lease's end. */
@@ -96,14 +100,10 @@ export abstract class BaseLease implements ExtendedLease {
     });
   }
 
-  lose(why: string, votes?: readonly Vote[], cause?: RedlockError): void {
+  /** Ends a lease whose keys are gone, although its deadline may not have passed. */
+  lose(why: string, votes?: readonly Vote[]): void {
     if (this.state !== "held") return;
-    this.end("lost");
-    // Before the signal aborts, because its listeners may acquire the lock again.
-    if (this.settings.keepLostKeys) this.lock.claim.letGo();
-    else this.lock.claim.release();
-    this.notice.report(why, votes, cause);
-    this.afterLoss();
+    this.#endAsLost({ why, votes }, { keepsKeys: this.settings.keepLostKeys });
   }
 
   /** Schedules the next check: for the deadline or the next extension, after a second at the latest. */
@@ -126,13 +126,22 @@ export abstract class BaseLease implements ExtendedLease {
     this.#cancelTimer?.();
   }
 
-  protected describeExpiry(): [why: string, votes: undefined, cause: RedlockError | undefined] {
+  protected describeExpiry(): Loss {
     const { obstacle, ttlMs } = this.extender;
-    return [`its deadline has passed (ttlMs: ${ttlMs})`, undefined, obstacle];
+    return { why: `its deadline has passed (ttlMs: ${ttlMs})`, cause: obstacle };
   }
 
   protected untilDeadlineMs(): number {
     return remainingMs(this.#deadline, readClocks(this.nodeGroup.clock));
+  }
+
+  #endAsLost(loss: Loss, { keepsKeys }: { keepsKeys: boolean }): void {
+    this.end("lost");
+    // Before the signal aborts, because its listeners may acquire the lock again.
+    if (keepsKeys) this.lock.claim.letGo();
+    else this.lock.claim.release();
+    this.notice.report(loss);
+    this.afterLoss();
   }
 
   #check(): void {

@@ -53,6 +53,14 @@ export class LeaseState extends BaseLease {
     this.schedule();
   }
 
+  /**
+   * Notes that work runs under the lease, and will release it. The keys then stay if the deadline passes: the work needs
+   * a moment to stop, and after a step of this machine's clock they still keep others out.
+   */
+  beginWork(): void {
+    this.keepsKeysAtDeadline = true;
+  }
+
   /** Releases once; further calls get the same answer. Never rejects. */
   release(minHoldMs: number = this.settings.minHoldMs): Promise<ReleaseOutcome> {
     const status = this.status();
@@ -125,14 +133,14 @@ export class LeaseState extends BaseLease {
     const votesByNode = broadcast?.votesByNode ?? [];
     const votes = receivedVotes(votesByNode);
     if (status === "unsure" && !lock.claim.keyStates.haveKept(votesByNode)) {
-      this.notice.report(...this.describeExpiry());
+      this.notice.report(this.describeExpiry());
     } else if (
       outcome === "expired" &&
       !wasLost &&
       this.untilDeadlineMs() > 0 &&
       wereKeysGone(lock.claim, votesByNode)
     ) {
-      this.notice.report(withUsualCauses("its keys were gone before its release"), votes);
+      this.notice.report({ why: withUsualCauses("its keys were gone before its release"), votes });
     }
     this.nodeGroup.events.emit("released", { resources, outcome, votes });
     return outcome;

@@ -2,6 +2,13 @@ import { LeaseLostError, type RedlockError } from "../base/errors.ts";
 import type { Vote } from "../base/vote.ts";
 import type { Surroundings } from "../nodes/node-health.ts";
 
+/** Why a lease was lost. */
+export interface Loss {
+  readonly why: string;
+  readonly votes?: readonly Vote[] | undefined;
+  readonly cause?: RedlockError | undefined;
+}
+
 /** Tells a holder that it has to stop: by the lease's signal, by an event, or at last on the console. */
 export class LossNotice {
   readonly #surroundings: Surroundings;
@@ -78,7 +85,7 @@ export class LossNotice {
     }
   }
 
-  report(why: string, votes?: readonly Vote[], cause?: RedlockError): void {
+  report({ why, votes, cause }: Loss): void {
     const resources = this.#resources;
     const error = new LeaseLostError(resources, `lost: ${why}`, votes, cause);
     this.#loss = error;

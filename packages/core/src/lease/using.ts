@@ -18,6 +18,7 @@ export async function useLease<Value, Fencing extends boolean>(
   } = leaseState;
   const removeListener = signal && onAbort(signal, () => notice.abort(signal.reason));
   if (onLost) notice.watch();
+  leaseState.beginWork();
   let value: Value;
   try {
     value = await work(new Lease(leaseState));

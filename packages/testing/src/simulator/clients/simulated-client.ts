@@ -158,6 +158,7 @@ export class SimulatedClient {
       return await this.redlock.using(resource, held.options, async (lease) => {
         const belief = this.checker.won(acquiring, lease, this.#createTerms(options, true));
         const holding = new Holding(this, lease, belief);
+        this.checker.works(lease);
         try {
           return await work(holding);
         } finally {

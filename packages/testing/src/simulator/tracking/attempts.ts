@@ -117,6 +117,8 @@ export interface Attempt {
   readonly undo: Map<SimulatedNode, Undo>;
   /** From when on none of its keys may be left. Undefined while it is held, or belongs to another client. */
   overMs: number | undefined;
+  /** When the work of `using` has returned or released, and Infinity before that. A lost lease keeps its keys so long. */
+  workUntilMs: number;
   /** Until when a release keeps its keys (minHoldMs). */
   standsUntilMs: number;
   /** The client to which it belongs. A hand-over changes it. */
@@ -186,6 +188,7 @@ export class Attempts {
       releasedBy: undefined,
       undo: new Map(),
       overMs: message.sentAtMs + limitMs,
+      workUntilMs: 0,
       standsUntilMs: 0,
       owner: process,
     };
