@@ -50,6 +50,14 @@ export interface Sizes {
     /** Whether all trials run in one process, which saves time and spoils the figures. */
     readonly sharesProcess: boolean;
   };
+  readonly stall: {
+    readonly locks: number;
+    /** Over how many extension periods the locks are acquired. */
+    readonly spreadPeriods: number;
+    readonly stallMs: number;
+    /** How long the libraries get to report their losses. */
+    readonly afterMs: number;
+  };
   readonly elections: {
     readonly shards: readonly number[];
     readonly holdMs: number;
@@ -72,6 +80,7 @@ export const full: Sizes = {
     periods: 2,
     sharesProcess: false,
   },
+  stall: { locks: 1_000, spreadPeriods: 1, stallMs: 3_000, afterMs: 3_000 },
   elections: { shards: [100, 1_000], holdMs: 15_000, settleMs: 3_000 },
 };
 
@@ -90,5 +99,6 @@ export const quick: Sizes = {
     periods: 0.001,
     sharesProcess: true,
   },
+  stall: { locks: 10, spreadPeriods: 0.001, stallMs: 10, afterMs: 10 },
   elections: { shards: [3], holdMs: 50, settleMs: 50 },
 };

@@ -6,6 +6,8 @@ const BATCH_SIZE = 500;
 
 export interface HoldWish {
   readonly locks: number;
+  /** The time over which the locks are acquired one by one. Without it they come in one burst. */
+  readonly spreadMs?: number;
 }
 
 export interface HoldingCost {
@@ -25,7 +27,10 @@ export interface HeldLocks {
 }
 
 /** Acquires locks that the library extends by itself. Resolves when all of them are held. */
-export async function holdLocks({ using }: Locker, { locks }: HoldWish): Promise<HeldLocks> {
+export async function holdLocks(
+  { using }: Locker,
+  { locks, spreadMs = 0 }: HoldWish,
+): Promise<HeldLocks> {
   if (!using) throw new Error("this subject does not extend its locks by itself");
   const heapBeforeBytes = measureHeapBytes();
   let end = (): void => {};
@@ -40,9 +45,13 @@ export async function holdLocks({ using }: Locker, { locks }: HoldWish): Promise
       }).catch(reject);
     });
   const signals: LossSignal[] = [];
+  const batchSize = spreadMs > 0 ? 1 : BATCH_SIZE;
+  const startMs = performance.now();
   while (signals.length < locks) {
+    const earlyMs = startMs + (spreadMs * signals.length) / locks - performance.now();
+    if (earlyMs > 0) await sleep(earlyMs);
     const keys = Array.from(
-      { length: Math.min(BATCH_SIZE, locks - signals.length) },
+      { length: Math.min(batchSize, locks - signals.length) },
       (_, index) => `lease:${signals.length + index}`,
     );
     signals.push(...(await Promise.all(keys.map(hold))));

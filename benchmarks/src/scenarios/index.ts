@@ -7,6 +7,7 @@ import { handOver } from "./hand-over.ts";
 import { replicas } from "./replicas.ts";
 import { safety } from "./safety.ts";
 import { scaleLeases } from "./scale-leases.ts";
+import { stall } from "./stall.ts";
 import { usage } from "./usage.ts";
 
 /** The scenarios of docs/comparison.md. They run by default. */
@@ -16,6 +17,7 @@ export const pageScenarios: readonly Scenario[] = [
   faults,
   usage,
   scaleLeases,
+  stall,
   bundle,
 ];
 
