@@ -34,6 +34,6 @@ export { MutexPrimitive } from "./primitives/mutex/mutex.ts";
 export { Broadcast, runOnAllNodes } from "./quorum/broadcast.ts";
 export { Claim } from "./quorum/claim.ts";
 export type { BuildCall, Contents, Primitive } from "./quorum/primitive.ts";
-export { atMost, type Instant, readClocks, systemClock } from "./runtime/clock.ts";
+export { atMost, type Instant, readClocks, systemClock, WATCH_STEP_MS } from "./runtime/clock.ts";
 export { splitVoteDelayMs } from "./waiting/backoff.ts";
 export { CancellableWait } from "./waiting/cancellable-wait.ts";

@@ -3,10 +3,11 @@ import { SharedTimer } from "../src/runtime/shared-timer.ts";
 
 function setUp() {
   let nowMs = 0;
+  let wallLeadMs = 0;
   const timers = new Set<{ atMs: number; callback: () => void }>();
   const timer = new SharedTimer({
     monotonicMs: () => nowMs,
-    wallMs: () => nowMs,
+    wallMs: () => nowMs + wallLeadMs,
     after(delayMs, callback) {
       const entry = { atMs: nowMs + delayMs, callback };
       timers.add(entry);
@@ -21,7 +22,10 @@ function setUp() {
     nowMs = entry!.atMs + lateMs;
     entry!.callback();
   };
-  return { timer, timers, turn, now: () => nowMs };
+  const stepWallClock = (ms: number) => {
+    wallLeadMs += ms;
+  };
+  return { timer, timers, turn, stepWallClock, now: () => nowMs };
 }
 
 it("one timer calls each callback at its time, unless it was cancelled", () => {
@@ -61,4 +65,16 @@ it("no timer is left after the last alarm was cancelled", () => {
   const { timer, timers } = setUp();
   timer.after(5, () => {})();
   expect(timers.size).toBe(0);
+});
+
+it("a step of the wall clock moves alarms only if it goes forward, and never delays one", () => {
+  const { timer, turn, now, stepWallClock } = setUp();
+  const calledAt: number[] = [];
+  timer.after(5_000, () => calledAt.push(now()));
+  stepWallClock(-60_000);
+  timer.after(4_000, () => calledAt.push(now()));
+  turn();
+  stepWallClock(1_500);
+  for (let count = 0; count < 3; count++) turn();
+  expect(calledAt).toEqual([2_500, 3_500]);
 });

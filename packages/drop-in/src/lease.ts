@@ -13,6 +13,7 @@ import {
   systemClock,
   type Vote,
   type VotesByNode,
+  WATCH_STEP_MS,
 } from "@redlatch/core/internal";
 import { Failure } from "./failure.ts";
 
@@ -79,7 +80,7 @@ export class Lease extends BaseLease {
   }
 
   protected startTimer(delayMs: number, callback: () => void): (() => void) | undefined {
-    return this.#onLoss && systemClock.after(delayMs, callback, true);
+    return this.#onLoss && systemClock.after(Math.min(delayMs, WATCH_STEP_MS), callback, true);
   }
 
   protected afterLoss(): void {

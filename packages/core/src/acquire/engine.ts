@@ -30,6 +30,7 @@ export const createEngine = (nodeGroup: NodeGroup): Engine =>
     nodeList: new NodeListCheck(nodeGroup),
     fencingTokens: new FencingTokenSource(),
     activeWaits: new LinkedList(),
+    timer: new SharedTimer(nodeGroup.clock),
     leases: new LinkedList(),
     leaseCount: new WaitGroup(),
     runningWork: new WaitGroup(),
@@ -37,11 +38,10 @@ export const createEngine = (nodeGroup: NodeGroup): Engine =>
 
 /** The state for calls that depend on no other call, like those of another process. */
 export const isolateCalls = (
-  shared: Omit<Engine, "queue" | "timer" | "lines" | "subscriptions">,
+  shared: Omit<Engine, "queue" | "lines" | "subscriptions">,
 ): Engine => ({
   ...shared,
   queue: new LocalQueue(),
-  timer: new SharedTimer(shared.nodeGroup.clock),
   lines: new Lines(shared.nodeGroup),
   subscriptions: new Subscriptions(shared.nodeGroup),
 });

@@ -41,13 +41,18 @@ export async function leaseOrNull<Fenced extends boolean>(
   return result instanceof LeaseState ? createLease(result) : null;
 }
 
-export function runLocked<Value, Fenced extends boolean>(
+/** Does without `track`, because each suspended function takes memory as long as the lock is held. */
+export async function runLocked<Value, Fenced extends boolean>(
   { runningWork }: Engine,
   acquiring: Promise<LeaseState>,
   work: Work<Value, Fenced>,
 ): Promise<Value> {
-  const run = async (): Promise<Value> => await useLease(await acquiring, work);
-  return runningWork.track(run());
+  runningWork.add();
+  try {
+    return await useLease(await acquiring, work);
+  } finally {
+    runningWork.done();
+  }
 }
 
 export function runIfFree<Value, Fenced extends boolean>(

@@ -20,6 +20,10 @@ export const laterBy = ({ monotonicMs, wallMs }: Instant, ms: number): Instant =
   wallMs: wallMs + ms,
 });
 
+/** The last moment up to `at` that is a multiple of `stepMs` by the monotonic clock. */
+export const roundDown = (at: Instant, stepMs: number): Instant =>
+  laterBy(at, -(at.monotonicMs % stepMs));
+
 /** Until when a key certainly lives if it was set, or seen with this TTL, at `from` or later. */
 export const deadlineAfter = (from: Instant, ttlMs: number, driftFactor: number): Instant =>
   laterBy(from, ttlMs - driftMs(ttlMs, driftFactor));

@@ -4,7 +4,7 @@ import { laterDeadline, remainingMs } from "../base/validity.ts";
 import { receivedVotes, type Vote, type VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { setCallerStack } from "../runtime/caller-stack.ts";
-import { type Instant, readClocks, WATCH_STEP_MS } from "../runtime/clock.ts";
+import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { HeldLock, LeaseStatus } from "../waiting/held-lock.ts";
 import { type ExtendedLease, Extender } from "./extender.ts";
 import { type Loss, LossNotice } from "./loss-notice.ts";
@@ -106,17 +106,19 @@ export abstract class BaseLease implements ExtendedLease {
     this.#endAsLost({ why, votes }, { keepsKeys: this.settings.keepLostKeys });
   }
 
-  /** Schedules the next check: for the deadline or the next extension, after a second at the latest. */
+  /** Schedules the next check: for the deadline or the next extension. A check that comes too early does no harm. */
   schedule(): void {
     this.#cancelTimer?.();
     if (this.state !== "held") return;
     const { extender } = this;
     const dueMs = Math.min(this.untilDeadlineMs(), extender.dueMs(), extender.unreadMs());
-    const stepMs = Math.max(0, Math.min(WATCH_STEP_MS, dueMs));
-    this.#cancelTimer = this.startTimer(stepMs, () => this.#check());
+    this.#cancelTimer = this.startTimer(Math.max(0, dueMs), () => this.#check());
   }
 
-  /** Starts a background timer, unless nobody needs the check. Returns a function that cancels it. */
+  /**
+   * Starts a background timer, unless nobody needs the check. It may fire early, but at most a second late after the
+   * machine has slept. Returns a function that cancels it.
+   */
   protected abstract startTimer(delayMs: number, callback: () => void): (() => void) | undefined;
 
   protected abstract afterLoss(): void;
@@ -145,6 +147,7 @@ export abstract class BaseLease implements ExtendedLease {
   }
 
   #check(): void {
+    this.#cancelTimer = undefined;
     this.notice.catchUp();
     const status = this.status();
     const waitsForAnswers = status === "unsure" && this.#unreadTurns < READING_TURNS;
@@ -155,6 +158,7 @@ export abstract class BaseLease implements ExtendedLease {
     if (waitsForAnswers) this.#unreadTurns++;
     this.extender.extendUnread();
     if (status === "held") this.extender.extendIfDue();
-    this.schedule();
+    // An extension that has begun has scheduled the next check.
+    if (!this.#cancelTimer) this.schedule();
   }
 }

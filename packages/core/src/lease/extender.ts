@@ -6,7 +6,7 @@ import {
   withUsualCauses,
 } from "../base/errors.ts";
 import { checkGuarded, RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
-import { majorityAnswer } from "../base/tally.ts";
+import { isComplete, majorityAnswer } from "../base/tally.ts";
 import { checkOption, type Rule } from "../base/validate.ts";
 import {
   deadlineAfter,
@@ -14,6 +14,7 @@ import {
   laterBy,
   laterDeadline,
   remainingMs,
+  roundDown,
   ttlForValidity,
 } from "../base/validity.ts";
 import type { Vote, VotesByNode } from "../base/vote.ts";
@@ -38,6 +39,9 @@ const ADDITION_MS: Rule = [
 
 /** Automatic extension runs after this part of the TTL, which leaves time for several more attempts. */
 const EXTEND_AT = 1 / 3;
+
+/** Its interval has this many slots. The extensions in one slot run at its start, and so share a wake-up and a write. */
+const SLOTS = 32;
 
 /** If too few nodes have answered, it runs again after this part of the TTL. */
 const RETRY_AT = 1 / 10;
@@ -162,19 +166,10 @@ export class Extender {
       }
       this.#dueAt = laterBy(started, Infinity);
       // Automatic extension may end while this one waits for another.
-      const extension = await this.#queue(async () =>
+      const extension = await this.#queue(() =>
         this.#isAutomatic && lease.remainingMs() >= 1 ? this.#extendOnce(this.#ttlMs) : undefined,
       );
-      const [ttlMs, now] = [this.#ttlMs, this.#now()];
-      // After an extension with a longer TTL, a usual one would not move the deadline for a while.
-      const usual = laterDeadline(
-        laterBy(started, ttlMs * this.#extendAt),
-        laterBy(lease.deadline, ttlMs * (this.#extendAt - 1)),
-        now,
-      );
-      // The extension that asked for a longer TTL may have failed.
-      const retryMs = Math.min(ttlMs, lease.settings.ttlMs) * Math.min(RETRY_AT, this.#extendAt);
-      this.#dueAt = extension?.outcome === "renewed" ? usual : laterBy(now, retryMs);
+      this.#dueAt = extension?.outcome === "renewed" ? this.#planNext(started) : this.#planRetry();
       lease.schedule();
     }
   }
@@ -195,8 +190,26 @@ export class Extender {
     if (this.unreadMs() <= 0) this.#queue(() => this.#runRound(ttlMs, ttlMs), false);
   }
 
+  /** When to extend again after an automatic extension that has begun at `started`. */
+  #planNext(started: Instant): Instant {
+    const intervalMs = this.#ttlMs * this.#extendAt;
+    // After an extension with a longer TTL, a usual one would not move the deadline for a while.
+    const dueAt = laterDeadline(
+      laterBy(started, intervalMs),
+      laterBy(this.#lease.deadline, intervalMs - this.#ttlMs),
+      this.#now(),
+    );
+    return roundDown(dueAt, intervalMs / SLOTS);
+  }
+
+  #planRetry(): Instant {
+    // The extension that asked for a longer TTL may have failed.
+    const ttlMs = Math.min(this.#ttlMs, this.#lease.settings.ttlMs);
+    return laterBy(this.#now(), ttlMs * Math.min(RETRY_AT, this.#extendAt));
+  }
+
   /** One extension at a time. Without one in flight it starts at once, before the caller can block. */
-  async #queue<Value>(extension: () => Promise<Value>, waits = true): Promise<Value> {
+  async #queue<Value>(extension: () => Value | Promise<Value>, waits = true): Promise<Value> {
     const previous = waits && this.isRunning ? this.#last : undefined;
     // Without the outcome, or that would stay in memory.
     const [promise, resolve] = createDeferred<void>();
@@ -207,7 +220,7 @@ export class Extender {
       return await extension();
     } finally {
       this.#running--;
-      this.#lease.schedule();
+      if (this.#last === promise) this.#last = undefined;
       resolve();
     }
   }
@@ -257,7 +270,7 @@ export class Extender {
     if (lease.status() === "unsure" && !hasLaterRound) lease.expire();
     if (lease.status() === "ended") return { outcome: "lost", votes };
     if (majority !== "yes") return { outcome: "unknown", votes };
-    broadcast.complete().then(() => repairFreeNodes(lease, broadcast.votes));
+    broadcast.onDecision(isComplete, () => repairFreeNodes(lease, broadcast.votes));
     return { outcome: "renewed", votes };
   }
 

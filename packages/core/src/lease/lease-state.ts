@@ -3,7 +3,7 @@ import { RELEASE_OUTCOMES, type ReleaseOutcome } from "../base/events.ts";
 import { majorityAnswer } from "../base/tally.ts";
 import { receivedVotes } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
-import { readClocks } from "../runtime/clock.ts";
+import { readClocks, WATCH_STEP_MS } from "../runtime/clock.ts";
 import type { Link, LinkedList } from "../runtime/linked-list.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
@@ -95,9 +95,13 @@ export class LeaseState extends BaseLease {
   }
 
   protected startTimer(delayMs: number, callback: () => void): (() => void) | undefined {
-    if (this.nodeGroup.background.isClosed) return undefined;
-    const timer = this.#host.leaseCount.size > OWN_TIMERS ? this.#host.timer : this.nodeGroup.clock;
-    return timer.after(delayMs, callback, true);
+    const { background, clock, platform } = this.nodeGroup;
+    if (background.isClosed) return undefined;
+    const sharesTimer = this.#host.leaseCount.size > OWN_TIMERS && !platform.isolatesCalls;
+    if (sharesTimer) return this.#host.timer.after(delayMs, callback);
+    // All leases look for a sleep at whole seconds, so that their timers share a wake-up.
+    const stepMs = WATCH_STEP_MS - (Math.floor(clock.monotonicMs()) % WATCH_STEP_MS);
+    return clock.after(Math.min(delayMs, stepMs), callback, true);
   }
 
   protected afterLoss(): void {

@@ -1,4 +1,4 @@
-import type { Clock } from "./clock.ts";
+import { type Clock, WATCH_STEP_MS } from "./clock.ts";
 
 /** After this many callbacks the process gets to read its sockets, or the answers to their commands would time out. */
 const BATCH_SIZE = 100;
@@ -6,9 +6,12 @@ const BATCH_SIZE = 100;
 /** A batch is larger by this much for each millisecond that it is late: a busy process may not run the next one in time. */
 const CATCH_UP_PER_MS = 0.1;
 
+/** The wall clock has jumped if it has gained or lost this many milliseconds on the monotonic clock. */
+const JUMP_MS = 100;
+
 /** A callback that is due at a time of the monotonic clock. */
 interface Alarm {
-  readonly dueMs: number;
+  dueMs: number;
   readonly serial: number;
   readonly callback: () => void;
   /** Its index in the heap, or -1 once it has left that. */
@@ -21,6 +24,9 @@ const isBefore = (a: Alarm | undefined, b: Alarm | undefined): boolean =>
 /**
  * One background timer for many callbacks. Those that are due together run in one tick, so drivers write their commands
  * together. With a timer each, a process cannot keep up with 20,000 leases.
+ *
+ * Timers stand still while the machine sleeps. So this one looks at the wall clock each second, and after a jump forward
+ * calls all callbacks that much earlier. They have to check the time themselves.
  */
 export class SharedTimer {
   readonly #clock: Clock;
@@ -30,6 +36,8 @@ export class SharedTimer {
   #firesAtMs = Infinity;
   #cancelTimer: (() => void) | undefined;
   #isRunning = false;
+  /** How far the wall clock was ahead of the monotonic one after its last jump. */
+  #wallLeadMs = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -38,10 +46,19 @@ export class SharedTimer {
   /** Calls `callback` after `delayMs`, and never in this turn of the event loop. Returns a function that cancels it. */
   after(delayMs: number, callback: () => void): () => void {
     const nowMs = this.#clock.monotonicMs();
+    this.#followWallClock(nowMs);
     const alarm = { dueMs: nowMs + delayMs, serial: this.#serial++, callback, index: -1 };
     this.#place(alarm, this.#heap.length);
     this.#updateTimer(nowMs);
     return () => this.#remove(alarm);
+  }
+
+  #followWallClock(nowMs: number): void {
+    const jumpMs = this.#clock.wallMs() - nowMs - this.#wallLeadMs;
+    if (Math.abs(jumpMs) < JUMP_MS) return;
+    this.#wallLeadMs += jumpMs;
+    if (jumpMs < 0) return;
+    for (const alarm of this.#heap) alarm.dueMs -= jumpMs;
   }
 
   #remove(alarm: Alarm): void {
@@ -57,15 +74,19 @@ export class SharedTimer {
   /** Keeps a timer that fires too early, which costs less than a new one for each change. */
   #updateTimer(nowMs: number): void {
     const first = this.#heap[0];
-    if (!first || this.#isRunning || this.#firesAtMs <= Math.max(first.dueMs, nowMs)) return;
+    if (!first || this.#isRunning) return;
+    const nextMs = Math.min(Math.max(first.dueMs, nowMs), nowMs + WATCH_STEP_MS);
+    if (this.#firesAtMs <= nextMs) return;
     this.#cancelTimer?.();
-    this.#firesAtMs = Math.max(first.dueMs, nowMs);
+    this.#firesAtMs = nextMs;
     this.#cancelTimer = this.#clock.after(this.#firesAtMs - nowMs, () => this.#runBatch(), true);
   }
 
   #runBatch(): void {
+    const nowMs = this.#clock.monotonicMs();
+    this.#followWallClock(nowMs);
     // Fake timers may fire although the clock stands still.
-    const startMs = Math.max(this.#clock.monotonicMs(), this.#firesAtMs);
+    const startMs = Math.max(nowMs, this.#firesAtMs);
     const size = BATCH_SIZE + (startMs - this.#firesAtMs) * CATCH_UP_PER_MS;
     const nextSerial = this.#serial;
     this.#isRunning = true;

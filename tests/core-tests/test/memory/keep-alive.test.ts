@@ -7,15 +7,16 @@ const listTimes = (sent: readonly { readonly atMs: number }[]): number[] => [
   ...new Set(sent.map(({ atMs }) => Math.round(atMs))),
 ];
 
-it("automatic extension runs at a third of the TTL", async () => {
+it("automatic extension runs at a third of the TTL, or up to a 32nd of that earlier", async () => {
   const setup = createSetup();
   const lease = await setup.run(setup.redlock({ ttlMs: 9_000, autoExtend: true }).acquire("a"));
   await setup.clock.advance(30_000);
   const times = listTimes(setup.sent("extend"));
   expect(times[0]).toBeGreaterThan(2_900);
   expect(times[0]).toBeLessThanOrEqual(3_000);
-  for (const [index, atMs] of times.entries()) {
-    if (index > 0) expect(atMs - (times[index - 1] ?? 0)).toBeCloseTo(3_000, -1);
+  for (const [index, atMs] of times.slice(1).entries()) {
+    expect(atMs - times[index]!).toBeGreaterThanOrEqual(3_000 - 3_000 / 32);
+    expect(atMs - times[index]!).toBeLessThanOrEqual(3_001);
   }
   expect(times).toHaveLength(10);
   expect(lease.isHeld()).toBe(true);

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { Election, type Lease, once, Redlock } from "@redlatch/core";
-import { memoryNode } from "@redlatch/testing";
+import { type Clock, Election, type Lease, once, Redlock } from "@redlatch/core";
+import { memoryNode, virtualClock } from "@redlatch/testing";
 import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 
 afterEach(() => vi.useRealTimers());
@@ -15,6 +15,76 @@ it("2,000 leases are extended with few timers, and leave none", async () => {
   expect(vi.getTimerCount()).toBeLessThan(10);
   for (const lease of leases) await lease.release();
   expect(vi.getTimerCount()).toBe(0);
+});
+
+/** Acquires leases one after another, and records when the Redlock's timers fire and how often it reads the clock. */
+async function holdLeases(count: number, options: { ttlMs: number; autoExtend: boolean }) {
+  const time = virtualClock();
+  const seen = { wakeUps: new Set<number>(), clockReadings: 0 };
+  const clock: Clock = {
+    monotonicMs() {
+      seen.clockReadings++;
+      return time.monotonicMs();
+    },
+    wallMs: () => time.wallMs(),
+    after(delayMs, callback, background) {
+      const wake = () => {
+        seen.wakeUps.add(Math.round(time.monotonicMs()));
+        callback();
+      };
+      return time.after(delayMs, wake, background);
+    },
+  };
+  const redlock = new Redlock([memoryNode({ clock: time })], { clock, ...options });
+  const leases: Lease[] = [];
+  for (let index = 0; index < count; index++) {
+    leases.push(await time.runUntil(redlock.acquire(`a${index}`)));
+    if (index % 10 === 0) await time.advance(30_000 / count);
+  }
+  const watch = async (ms: number) => {
+    seen.wakeUps.clear();
+    seen.clockReadings = 0;
+    await time.advance(ms);
+    return seen;
+  };
+  return { time, leases, watch };
+}
+
+it.each([100, 2_000])(
+  "after a sleep, the signals of %i leases abort within a second",
+  async (count) => {
+    const { time, leases } = await holdLeases(count, { ttlMs: 600_000, autoExtend: true });
+    await time.advance(2_000);
+    const signals = leases.map(({ signal }) => signal);
+    time.suspend(3_600_000);
+    await time.advance(1_050);
+    expect(signals.filter(({ aborted }) => !aborted)).toEqual([]);
+  },
+);
+
+it("after a sleep that they outlive, 2,000 leases are extended within a second", async () => {
+  const { time, leases } = await holdLeases(2_000, { ttlMs: 600_000, autoExtend: true });
+  await time.advance(2_000);
+  time.suspend(500_000);
+  await time.advance(1_050);
+  expect(Math.min(...leases.map((lease) => lease.remainingMs()))).toBeGreaterThan(500_000);
+});
+
+it("2,000 leases are not checked one by one for a sleep", async () => {
+  const { watch } = await holdLeases(2_000, { ttlMs: 600_000, autoExtend: true });
+  await watch(2_000);
+  expect((await watch(10_000)).clockReadings).toBeLessThan(100);
+});
+
+it("100 leases look for a sleep at the same moments", async () => {
+  const { watch } = await holdLeases(100, { ttlMs: 600_000, autoExtend: true });
+  expect((await watch(10_000)).wakeUps.size).toBe(10);
+});
+
+it("the extensions of 1,000 leases share 32 moments in each interval", async () => {
+  const { watch } = await holdLeases(1_000, { ttlMs: 9_000, autoExtend: true });
+  await watch(3_000);
+  expect((await watch(3_000)).wakeUps.size).toBeLessThan(40);
 });
 
 it("a lease is extended although the timers of an earlier one were cleared", async () => {

@@ -118,8 +118,8 @@ export const CLEARING_UP: readonly Mutation[] = [
     // A lost or expired lease is released on all nodes, also on those where its keys were repaired.
     name: "the release of a lost lease",
     violates: ["leftover"],
-    where: "BaseLease.lose",
-    anchor: "if (this.settings.$keepLostKeys)",
+    where: "BaseLease.#endAsLost",
+    anchor: "if ($keepsKeys)",
     replacement: "if (true)",
   },
   {

@@ -25,8 +25,8 @@ export const ELECTING: readonly Mutation[] = [
     name: "leading on although the lease seems lost",
     world: "elections",
     violates: ["office"],
-    where: "BaseLease.lose",
-    anchor: "if (this.settings.$keepLostKeys)",
+    where: "BaseLease.#endAsLost",
+    anchor: "if ($keepsKeys)",
     replacement: "if (false)",
   },
   {

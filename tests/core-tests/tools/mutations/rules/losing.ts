@@ -6,9 +6,9 @@ export const LOSING: readonly Mutation[] = [
     // A lease is lost when its deadline has passed.
     name: "the local deadline",
     violates: ["deadline"],
-    where: "BaseLease.remainingMs",
-    anchor: "if ($leftMs > 0) return $leftMs;",
-    replacement: "if ($leftMs > -Infinity) return Math.max(1, $leftMs);",
+    where: "BaseLease.untilDeadlineMs",
+    anchor: "$remainingMs(this.#$deadline, $readClocks(this.$nodeGroup.clock))",
+    replacement: "Math.max(1, $remainingMs(this.#$deadline, $readClocks(this.$nodeGroup.clock)))",
   },
   {
     // An expired lease never becomes valid again.
@@ -41,8 +41,8 @@ export const LOSING: readonly Mutation[] = [
     name: "the timer at the deadline",
     violates: ["deadline"],
     where: "BaseLease.schedule",
-    anchor: "Math.min($watchStepMs, $leftMs,",
-    replacement: "Math.min($watchStepMs,",
+    anchor: "Math.min(this.$untilDeadlineMs(),",
+    replacement: "Math.min(",
   },
   {
     // Timers run for at most 1 s at a time, because after a sleep they are late by the length of the sleep.
