@@ -23,7 +23,7 @@ export class Subscriber {
   readonly #channels = new Map<string, Set<() => void>>();
   #current: OwnConnection | undefined;
   /** Whether an unanswered subscription has cost a connection, and no call of `subscribe` has succeeded since. */
-  #hasReplacedInVain = false;
+  #hasReplacedSinceSuccess = false;
   /** Why the last connection has failed, and when to try another one. */
   #failure: { readonly cause: unknown; readonly untilMs: number } | undefined;
   #cancelReopen: (() => void) | undefined;
@@ -51,7 +51,7 @@ export class Subscriber {
       this.#removeListener(channel, onMessage);
       throw error;
     }
-    this.#hasReplacedInVain = false;
+    this.#hasReplacedSinceSuccess = false;
     return () => this.#endSubscription(channel, onMessage);
   }
 
@@ -84,7 +84,7 @@ export class Subscriber {
     if (earlier?.isReady && this.#mayReplace(earlier)) {
       const outcome = await trySubscribe(earlier, channel);
       if (outcome === "confirmed") return;
-      this.#hasReplacedInVain = true;
+      this.#hasReplacedSinceSuccess = true;
       if (earlier === this.#current) this.close();
       if (!client.isOpen) throw notSent(client.name, client, earlier.cause);
     }
@@ -97,7 +97,7 @@ export class Subscriber {
   /** A driver may fail on every connection. That must not cost a connection for each wait. */
   #mayReplace(connection: OwnConnection): boolean {
     if (isWorkerd()) return false;
-    return !this.#hasReplacedInVain || performance.now() - connection.startedMs > IDLE_MS;
+    return !this.#hasReplacedSinceSuccess || performance.now() - connection.startedMs > IDLE_MS;
   }
 
   /** Opens a connection, and subscribes to all channels except the one to which the caller subscribes by itself. */

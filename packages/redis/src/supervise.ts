@@ -34,16 +34,19 @@ export function getSupervisor(
       hidePassword(cause);
       if (!client.isOpen) supervisor.close({ cause });
     });
-    client.on("end", () => supervisor.close({ drainMs: chooseDrainMs(owner) }));
+    client.on("end", () => closeAfterDrain(supervisor, owner));
     client.on("connect", () => supervisor.open());
     supervisor.open();
     return supervisor;
   });
 }
 
-function chooseDrainMs(owner: Driver | undefined): number {
-  const isPoolInUse = owner !== undefined && isPool(owner) && owner.isOpen && !owner.isClosing;
-  return isPoolInUse ? POOL_DRAIN_MS : DRAIN_MS;
+async function closeAfterDrain(supervisor: Supervisor, owner: Driver | undefined): Promise<void> {
+  const pool = owner !== undefined && isPool(owner) ? owner : undefined;
+  // A pool of node-redis 5 destroys its clients first, and then says that it is closed.
+  if (pool) await Promise.resolve();
+  const isPoolInUse = pool?.isOpen && !pool.isClosing;
+  supervisor.close({ drainMs: isPoolInUse ? POOL_DRAIN_MS : DRAIN_MS });
 }
 
 function asUserClient(client: Client, owner: Driver | undefined): UserClient {

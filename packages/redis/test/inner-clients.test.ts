@@ -144,8 +144,9 @@ it("a command in flight gets only a second while the whole pool is closing", asy
 
 it("a command in flight does not keep its connection open for long after the whole pool was closed", async () => {
   const { client, pool, own } = await sendSlowScript();
-  pool.isOpen = false;
+  // This is the order of node-redis 5.
   client.destroy();
+  pool.isOpen = false;
   await vi.advanceTimersByTimeAsync(2_000);
   expect(own.isOpen).toBe(false);
 });

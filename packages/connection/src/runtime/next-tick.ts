@@ -15,13 +15,15 @@ const atImport = readNextTick();
 
 /** `process.nextTick`, or a microtask without it. Works if fake timers are on now, or were on during the import. */
 export function nextTick(call: () => void): void {
-  const defers = [...new Set([atImport, readNextTick()])].filter((defer) => !isFake(defer));
+  const present = readNextTick();
   // A promise is the last resort: it runs so early that fewer commands share a write or a WAIT.
-  if (defers.length === 0) Promise.resolve().then(call);
-  else callFirstOf(defers, call);
+  if (isFake(atImport) && isFake(present)) Promise.resolve().then(call);
+  else if (atImport === present || isFake(atImport)) present(call);
+  else if (isFake(present)) atImport(call);
+  else callFirstOf([atImport, present], call);
 }
 
-/** If there are two, either may be a fake without a clock. */
+/** Either may be a fake without a clock. */
 function callFirstOf(defers: readonly Defer[], call: () => void): void {
   let wasCalled = false;
   const callOnce = (): void => {
