@@ -8,6 +8,8 @@ import type { Lease } from "@redlatch/core";
 /** The core has this state for its own packages, and does not publish its type. */
 interface LeaseState {
   remainingMs(): number;
+  /** In older versions of the core, `remainingMs` does this. */
+  expire?(): void;
   /** Older versions of the core do not have this warning. */
   readonly nodeGroup?: {
     readonly warnings?: { printIfGenerator?(value: unknown, resources: Iterable<string>): void };
@@ -23,8 +25,12 @@ function getState(lease: Lease): LeaseState {
   return (lease as Lease & { "~state"(): LeaseState })["~state"]();
 }
 
+/** The program may get to see this time, so a lease without any has to stay lost. */
 export function peekRemainingMs(lease: Lease): number {
-  return getState(lease).remainingMs();
+  const state = getState(lease);
+  const leftMs = state.remainingMs();
+  if (leftMs === 0) state.expire?.();
+  return leftMs;
 }
 
 export function peekSignal(lease: Lease): AbortSignal {

@@ -129,6 +129,22 @@ it("a nested call does not run under a lost lease, nor without the token that it
   });
 });
 
+it("a lease stays lost after a nested call has reported that its time is over", async () => {
+  vi.useFakeTimers({ toFake: ["Date"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const { locks } = setUp();
+  await locks.using("a", async (lease) => {
+    const sibling = locks.using("a", () => sleep(20));
+    const trying = locks.tryUsing("a", () => {});
+    const nowMs = Date.now();
+    vi.setSystemTime(nowMs + 60_000);
+    expect(await trying).toEqual({ ran: false, remainingMs: 0 });
+    vi.setSystemTime(nowMs);
+    expect(lease.isHeld()).toBe(false);
+    await sibling.catch(() => {});
+  });
+});
+
 it("nested calls for several resources do not deadlock, even after the outer work has ended", async () => {
   const { locks } = setUp();
   const nested = await locks.using(["a", "b"], () => [

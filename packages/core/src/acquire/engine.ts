@@ -59,6 +59,7 @@ export async function closeEngine(
   for (const lease of leases.toArray()) lease.abort(new RedlockClosedError(lease.resources));
   await atMost(clock, drain ? roundTimeoutMs(nodes, settings) : graceMs, finished);
   const ended = background.close();
+  // This cancels their timers, because a closed Redlock starts no new ones.
   for (const lease of leases.toArray()) lease.schedule();
   if (platform.limitsWaitAtClose) await atMost(clock, 2 * roundTimeoutMs(nodes, settings), ended);
   else await ended;

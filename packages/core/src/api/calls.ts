@@ -41,12 +41,12 @@ export async function leaseOrNull<Fenced extends boolean>(
   return result instanceof LeaseState ? createLease(result) : null;
 }
 
-/** Does without `track`, because each suspended function takes memory as long as the lock is held. */
 export async function runLocked<Value, Fenced extends boolean>(
   { runningWork }: Engine,
   acquiring: Promise<LeaseState>,
   work: Work<Value, Fenced>,
 ): Promise<Value> {
+  // `track` would suspend two more functions, which take 500 bytes as long as the lock is held.
   runningWork.add();
   try {
     return await useLease(await acquiring, work);

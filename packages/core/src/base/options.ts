@@ -55,7 +55,7 @@ export interface CallOptions<Fencing extends boolean = boolean> {
    */
   readonly driftFactor?: number | undefined;
   /**
-   * Extends the lease each time a third of its TTL has passed.
+   * Extends the lease each time a third of its TTL has passed, or slightly earlier.
    *
    * @defaultValue true in `using` and `tryUsing`, otherwise false
    */
@@ -110,7 +110,7 @@ export interface CallOptions<Fencing extends boolean = boolean> {
    * deletes them.
    *
    * @defaultValue false: the keys are deleted, so that others need not wait for them. If the deadline passes during
-   *   the work of `using`, that happens when the work returns
+   *   the work of `using`, they are deleted when the work returns
    */
   readonly keepLostKeys?: boolean | undefined;
   /** A label for the holder, which other clients see in errors, events and `inspect`. Do not put secrets in it. */

@@ -18,8 +18,8 @@ export type LeaseEnd = "released" | "lost" | "handed over";
  * How long a lock is valid. The lease is held, and `renew` moves its deadline, until it ends for good. Knows nothing of
  * other tasks: the leases of a Redlock are a `LeaseState`.
  *
- * `status` and `remainingMs` only ask. Code that tells the holder that its time is over, or lets another task in, calls
- * `expire` first, so that neither a late answer nor a clock that is set back can revive the lease.
+ * `status` and `remainingMs` only ask. Code that tells the holder that its lease is not held, or lets another task in,
+ * calls `expire` first, so that neither a late answer nor a clock that is set back can revive the lease.
  */
 export abstract class BaseLease implements ExtendedLease {
   readonly nodeGroup: NodeGroup;
@@ -64,7 +64,7 @@ export abstract class BaseLease implements ExtendedLease {
     return Math.max(0, this.untilDeadlineMs());
   }
 
-  /** Ends a lease whose deadline has passed, unless it has ended already. Runs the listeners of its loss. */
+  /** Ends the lease for good, and runs the listeners of its loss. The caller has found that the deadline has passed. */
   expire(): void {
     if (this.state !== "held") return;
     this.#endAsLost(this.describeExpiry(), { keepsKeys: this.keepsKeysAtDeadline });
@@ -116,8 +116,8 @@ export abstract class BaseLease implements ExtendedLease {
   }
 
   /**
-   * Starts a background timer, unless nobody needs the check. It may fire early, but at most a second late after the
-   * machine has slept. Returns a function that cancels it.
+   * Starts a background timer, unless nobody needs the check. It may fire early. If the machine sleeps past its time,
+   * it fires within a second after that. Returns a function that cancels it.
    */
   protected abstract startTimer(delayMs: number, callback: () => void): (() => void) | undefined;
 

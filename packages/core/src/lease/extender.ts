@@ -40,11 +40,11 @@ const ADDITION_MS: Rule = [
 /** Automatic extension runs after this part of the TTL, which leaves time for several more attempts. */
 const EXTEND_AT = 1 / 3;
 
-/** Its interval has this many slots. The extensions in one slot run at its start, and so share a wake-up and a write. */
-const SLOTS = 32;
-
 /** If too few nodes have answered, it runs again after this part of the TTL. */
 const RETRY_AT = 1 / 10;
+
+/** The time between extensions has this many slots. Those in one slot run at its start, and so share a wake-up. */
+const SLOTS = 32;
 
 /** An automatic extension is urgent if only this part of the TTL is left. */
 const URGENT_AT = 0.55;

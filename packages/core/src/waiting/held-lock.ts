@@ -13,7 +13,7 @@ export interface HeldLock {
 
 /**
  * What the clocks say about a lease. It is `unsure` if its deadline has passed while an extension runs: an answer that
- * this process has not read yet may have extended it.
+ * this process has not read yet may have extended it. Without an extension it is `ended`, even before its timer fires.
  */
 export type LeaseStatus = "held" | "unsure" | "ended";
 
@@ -22,6 +22,6 @@ export interface QueuedLease {
   readonly lock: HeldLock;
   status(): LeaseStatus;
   remainingMs(): number;
-  /** Ends a lease whose deadline has passed. It then leaves the queue. */
+  /** Ends the lease for good, once its deadline has passed. It then leaves the queue. */
   expire(): void;
 }

@@ -67,11 +67,7 @@ export class LocalQueue {
    * @param isLast - Whether this is the last attempt. It need not respect reservations, and may pass other calls.
    */
   begin(entry: QueueEntry, isLast = false): QueueEntry | undefined {
-    // Parked for this moment, so that later calls do not take the room that an expired holder leaves.
-    entry.onTurn = undefined;
-    entry.isParked = true;
-    this.expireHolders(entry);
-    entry.isParked = false;
+    this.#takeRoomOfExpiredHolders(entry);
     const predecessor = findPredecessor(this.#queues, entry, isLast);
     if (predecessor && isLast && mayPass(this.#queues, entry)) {
       // The call does not count as a competitor, or a stream of such calls would keep the others from their turn. It
@@ -200,6 +196,14 @@ export class LocalQueue {
     const { succession } = entry;
     entry.succession = undefined;
     return succession;
+  }
+
+  /** Parks a call while holders expire, so that later calls do not take the room that these leave. */
+  #takeRoomOfExpiredHolders(entry: QueueEntry): void {
+    entry.onTurn = undefined;
+    entry.isParked = true;
+    this.expireHolders(entry);
+    entry.isParked = false;
   }
 
   /** Makes a call compete or hold in these queues and no others. */

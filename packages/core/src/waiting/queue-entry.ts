@@ -30,8 +30,9 @@ export class QueueEntry {
   succession: Succession | undefined;
   /** Undefined unless it has come behind another call for its one resource. */
   arrival: Arrival | undefined;
-  /** Whether it takes its turn as soon as there is room, and what wakes it then. */
+  /** Whether it takes its turn as soon as there is room. */
   isParked = false;
+  /** Wakes it when its turn comes. Undefined unless it sleeps. */
   onTurn: (() => void) | undefined;
   /** Whether later calls leave it its resources, although it cannot have all of them yet. */
   reserves = false;

@@ -84,7 +84,17 @@ it("100 leases look for a sleep at the same moments", async () => {
 it("the extensions of 1,000 leases share 32 moments in each interval", async () => {
   const { watch } = await holdLeases(1_000, { ttlMs: 9_000, autoExtend: true });
   await watch(3_000);
-  expect((await watch(3_000)).wakeUps.size).toBeLessThan(40);
+  const { wakeUps } = await watch(3_000);
+  expect(wakeUps.size).toBeGreaterThanOrEqual(32);
+  expect(wakeUps.size).toBeLessThan(40);
+});
+
+it("in a Worker, 600 leases keep a timer each", async () => {
+  vi.stubGlobal("WebSocketPair", class {});
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { time } = await holdLeases(600, { ttlMs: 600_000, autoExtend: true });
+  await time.advance(2_000);
+  expect(time.pendingTimers).toBeGreaterThanOrEqual(600);
 });
 
 it("a lease is extended although the timers of an earlier one were cleared", async () => {
