@@ -25,7 +25,7 @@ function getState(lease: Lease): LeaseState {
   return (lease as Lease & { "~state"(): LeaseState })["~state"]();
 }
 
-/** The program may get to see this time, so a lease without any has to stay lost. */
+/** Lets a lease expire that has no time left: the program may see the 0, so the lease must not become valid again. */
 export function peekRemainingMs(lease: Lease): number {
   const state = getState(lease);
   const leftMs = state.remainingMs();

@@ -116,8 +116,8 @@ export abstract class BaseLease implements ExtendedLease {
   }
 
   /**
-   * Starts a background timer, unless nobody needs the check. It may fire early. If the machine sleeps past its time,
-   * it fires within a second after that. Returns a function that cancels it.
+   * Starts a background timer, unless nobody needs the check. It may fire early. If it becomes due while the machine
+   * sleeps, it fires within a second after the machine wakes. Returns a function that cancels it.
    */
   protected abstract startTimer(delayMs: number, callback: () => void): (() => void) | undefined;
 

@@ -13,7 +13,8 @@ export interface HeldLock {
 
 /**
  * What the clocks say about a lease. It is `unsure` if its deadline has passed while an extension runs: an answer that
- * this process has not read yet may have extended it. Without an extension it is `ended`, even before its timer fires.
+ * this process has not read yet may have extended it. If the deadline has passed and no extension runs, it is `ended`,
+ * even before its timer fires.
  */
 export type LeaseStatus = "held" | "unsure" | "ended";
 
