@@ -79,7 +79,7 @@ export class Lease<out Fencing extends boolean = boolean> {
   /** How long the lease lasts, in milliseconds. 0 after it was lost, released or handed over. Reads the clocks. */
   remainingMs(): number {
     const { notice } = this.#leaseState;
-    const leftMs = readRemainingMs(this.#leaseState);
+    const leftMs = expireAndReadRemainingMs(this.#leaseState);
     notice.watch();
     if (leftMs === 0) notice.showEnd();
     return leftMs;
@@ -204,7 +204,7 @@ export class Lease<out Fencing extends boolean = boolean> {
   } {
     const { resources, fencingToken } = this;
     const deadline = this.#leaseState.deadline.wallMs;
-    const remainingMs = readRemainingMs(this.#leaseState);
+    const remainingMs = expireAndReadRemainingMs(this.#leaseState);
     return { resources, fencingToken, deadline, remainingMs, held: remainingMs > 0 };
   }
 
@@ -227,8 +227,8 @@ export class Lease<out Fencing extends boolean = boolean> {
   }
 }
 
-/** Reads the time for the holder. A lease that the holder has seen as lost has to stay lost. */
-function readRemainingMs(leaseState: LeaseState): number {
+/** Lets the lease expire if it has no time left, because a lease that its holder has seen as lost has to stay lost. */
+function expireAndReadRemainingMs(leaseState: LeaseState): number {
   const leftMs = leaseState.remainingMs();
   if (leftMs === 0) leaseState.expire();
   return leftMs;
