@@ -12,6 +12,7 @@ const COMMITS = {
   "260c9c4e": "260c9c4ed822af3064974e202672ee8289afd343",
   "103adcdd": "103adcddb39ec47db2a2c4f784392eec9733c2a9",
   "4f270e2e": "4f270e2e1f725d8ca33a8a42c9064b397fe72a2b",
+  a52622c9: "a52622c90858989dae2e9b42b5ebf59c6365dae4",
 };
 
 export type Release = keyof typeof COMMITS;
@@ -35,6 +36,7 @@ export const releasesSince = (first: Release): readonly Release[] =>
  * - 260c9c4e: `minReplicas`, and the present names of lines and their channels
  * - 103adcdd: weights, `setPermits`, the event `notStored`, `supervisedNode`, and the adapter for Bun
  * - 4f270e2e, format 4: the key of a moved tombstone, and `acquisition`, `keyPrefix` and `colocate` for own drivers
+ * - a52622c9, version 0.2.0: the internal members through which a class uses the `Redlock` of another version
  */
 export const withNewest = (...releases: Release[]): readonly Release[] => [
   ...new Set([...releases, NEWEST]),

@@ -1,0 +1,32 @@
+import { pathToFileURL } from "node:url";
+import { describe, expect, it } from "vitest";
+import { type Copy, compete, KINDS, type Kind } from "../memory/every-kind.ts";
+import { useBuilds } from "./build.ts";
+import { bothOrders, type Version, withNewest } from "./releases.ts";
+
+// A class calls internal members of its Redlock, and of the other calls in its queue. These tests fail if one is renamed.
+
+const builds = useBuilds();
+
+const load = (version: Version): Promise<Copy> =>
+  import(pathToFileURL(builds.program(version, "copy")).href);
+
+/** Leaves out the commands, whose scripts may differ between versions. */
+const withoutCommands = (history: string[]) => history.filter((line) => !/^\S+ \["s\d"/.test(line));
+
+describe.each(bothOrders(withNewest("a52622c9")))(
+  "a Redlock of %s, classes of %s",
+  (own, other) => {
+    it.each(Object.keys(KINDS) as Kind[])(
+      "%s has the same events and results as with one version, under contention and beside hung nodes",
+      async (kind) => {
+        const [first, second] = [await load(own), await load(other)];
+        const expected = withoutCommands(await compete(kind, { copies: [first, first] }, 500));
+        expect(expected.filter((line) => line.includes("works")).length).toBeGreaterThan(2);
+        expect(expected.join()).not.toContain("TypeError");
+        const mixed = await compete(kind, { copies: [first, second] }, 500);
+        expect(withoutCommands(mixed)).toEqual(expected);
+      },
+    );
+  },
+);
