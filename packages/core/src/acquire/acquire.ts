@@ -59,6 +59,7 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
     }
   } catch (error) {
     turn.giveUp();
+    if (policy.outerCall) policy.outerCall.failedAttempts += call.failedAttempts;
     reportRefusal(call, error);
     throw error;
   } finally {
@@ -73,7 +74,12 @@ function reportLease(
 ): LeaseState {
   const { events } = engine.nodeGroup;
   if (events.isHeard("acquired")) {
-    const event = { resources: lease.resources, attempts, waitedMs: wait.waitedMs() };
+    const { outerCall } = policy;
+    const event = {
+      resources: lease.resources,
+      attempts: attempts + (outerCall?.failedAttempts ?? 0),
+      waitedMs: (outerCall?.wait ?? wait).waitedMs(),
+    };
     events.emit("acquired", policy.isHit?.() ? { ...event, isHit: true } : event);
   }
   return lease;

@@ -24,6 +24,8 @@ export abstract class Call {
   readonly wait: CancellableWait;
   /** The lock that the caller has asked for. */
   readonly primitive: Primitive;
+  /** The array that all events of the call and of its lease share. */
+  readonly resources: readonly string[];
   /** What the next attempt asks for. A semaphore asks for other permits after a failure. */
   nextPrimitive: Primitive;
   previous: FailedAttempt | undefined;
@@ -48,6 +50,7 @@ export abstract class Call {
     const { nodeGroup, activeWaits } = engine;
     this.wait = new CancellableWait(nodeGroup.clock, waitMs, settings.signal, activeWaits);
     this.primitive = primitive;
+    this.resources = policy.outerCall?.resources ?? primitive.resources;
     this.nextPrimitive = primitive;
     this.#place = place;
   }

@@ -1,5 +1,6 @@
 import type { RedlockEvents } from "../base/events.ts";
 import type { Holder } from "../base/tally.ts";
+import type { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Turn } from "../waiting/turn.ts";
 
 /** How a call waits. */
@@ -13,6 +14,16 @@ export interface WaitPolicy {
   readonly turn?: Turn | undefined;
   /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */
   readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
+  /** Set if it is one try of a call with `outageWaitMs`. Its events then describe that call. */
+  readonly outerCall?: OuterCall;
+}
+
+/** A call that consists of several tries. */
+export interface OuterCall {
+  readonly resources: readonly string[];
+  readonly wait: CancellableWait;
+  /** The attempts of the tries that have ended. Each try adds its own. */
+  failedAttempts: number;
 }
 
 /** How a call of `once` or `forget` waits. It may turn out to need no lock. */

@@ -1,11 +1,12 @@
 import type { Engine } from "../acquire/engine.ts";
-import type { WaitPolicy } from "../acquire/wait-policy.ts";
 import { isRedlockError, type ResourceHeldError } from "../base/errors.ts";
 import type { UsingOptions } from "../base/options.ts";
+import type { Settings } from "../base/settings.ts";
 import { createLease, type Lease } from "../lease/lease.ts";
 import { LeaseState } from "../lease/lease-state.ts";
 import { useLease, type Work } from "../lease/using.ts";
 import { formatValue } from "../runtime/format-value.ts";
+import { type AcquireLock, waitOutOutage } from "./outage-wait.ts";
 
 /* What `tryAcquire`, `using` and `tryUsing` do, for every kind of lock. */
 
@@ -18,14 +19,23 @@ export type TryUsingResult<Value> =
       readonly remainingMs: number | undefined;
     };
 
-/** The policy of `tryAcquire` and `tryUsing`. */
-export function tryPolicy({ nodeGroup }: Engine, options: UsingOptions | undefined): WaitPolicy {
+export function warnOfIgnoredWait({ nodeGroup }: Engine, options: UsingOptions | undefined): void {
   if (options?.waitMs)
     nodeGroup.warnings.print(
       "waitMs",
       "tryAcquire and tryUsing ignore waitMs: to wait, call acquire or using",
     );
-  return { isTry: true };
+}
+
+/** Acquires a lock without waiting for a holder. */
+export function acquireIfFree(
+  engine: Engine,
+  settings: Settings,
+  resources: readonly string[],
+  acquireLock: AcquireLock,
+): Promise<LeaseState> {
+  if (settings.outageWaitMs > 0) return waitOutOutage(engine, settings, resources, acquireLock);
+  return acquireLock({ isTry: true });
 }
 
 /** Returns a ResourceHeldError instead of throwing it, because it is the answer of `tryAcquire` and `tryUsing`. */

@@ -7,6 +7,7 @@ import { createLease, type Lease } from "../lease/lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import type { Work } from "../lease/using.ts";
 import {
+  acquireIfFree,
   checkRedlock,
   checkWork,
   leaseOrNull,
@@ -15,7 +16,7 @@ import {
   sortArguments,
   type TryArguments,
   type TryUsingResult,
-  tryPolicy,
+  warnOfIgnoredWait,
 } from "./calls.ts";
 import type { Redlock } from "./redlock.ts";
 
@@ -79,13 +80,16 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
   /**
    * Acquires the lock if it is free. Resolves with a lease, or with null if others hold the lock.
    *
+   * To wait for Redis during an outage, set `outageWaitMs`.
+   *
    * @throws everything that {@link Redlock.tryAcquire} throws.
    */
   async tryAcquire<Fenced extends Fencing = Fencing>(
     options?: CallOptions<Fenced> & OwnOptions,
   ): Promise<Lease<NoInfer<Fenced>> | null> {
     const { engine, settings, kind } = this.#open(options);
-    return await leaseOrNull(kind(engine, settings, tryPolicy(engine, options)));
+    warnOfIgnoredWait(engine, options);
+    return await leaseOrNull(this.#acquireIfFree(engine, settings, kind));
   }
 
   /**
@@ -122,7 +126,7 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
 
   /**
    * Runs `work` under the lock if the lock is free, and skips it otherwise. Resolves with `{ ran: true, value }` or
-   * `{ ran: false, remainingMs }`.
+   * `{ ran: false, remainingMs }`. To wait for Redis during an outage, set `outageWaitMs`.
    *
    * The lock ends when the work returns, or when its promise settles. So read a stream, a response body or a generator
    * inside the work: if you return it, it is read without the lock.
@@ -133,7 +137,10 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
     options: UsingOptions<Fenced> & OwnOptions,
     work: Work<Value, NoInfer<Fenced>>,
   ): Promise<TryUsingResult<Value>>;
-  /** Runs `work` under the lock if the lock is free, and skips it otherwise. */
+  /**
+   * Runs `work` under the lock if the lock is free, and skips it otherwise. To wait for Redis during an outage, set
+   * `outageWaitMs`.
+   */
   tryUsing<Value, Fenced extends Fencing = Fencing>(
     work: Work<Value, NoInfer<Fenced>>,
     options?: UsingOptions<Fenced> & OwnOptions,
@@ -144,7 +151,13 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
     const [options, work] = sortArguments(args);
     checkWork(work, "tryUsing(options, work)");
     const { engine, settings, kind } = this.#open(options, true);
-    return await runIfFree(engine, kind(engine, settings, tryPolicy(engine, options)), work);
+    warnOfIgnoredWait(engine, options);
+    return await runIfFree(engine, this.#acquireIfFree(engine, settings, kind), work);
+  }
+
+  #acquireIfFree(engine: Engine, settings: Settings, kind: LockKind): Promise<LeaseState> {
+    const resources = normalizeResources(this.name);
+    return acquireIfFree(engine, settings, resources, (policy) => kind(engine, settings, policy));
   }
 
   #open(

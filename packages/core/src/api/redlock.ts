@@ -1,6 +1,5 @@
 import { acquire } from "../acquire/acquire.ts";
 import { closeEngine, createEngine, type Engine, isolateCalls } from "../acquire/engine.ts";
-import type { WaitPolicy } from "../acquire/wait-policy.ts";
 import { RedlockClosedError } from "../base/errors.ts";
 import { RedlockEventEmitter, type RedlockEvents, type ReleaseOutcome } from "../base/events.ts";
 import type { CallOptions, CloseOptions, RedlockOptions, UsingOptions } from "../base/options.ts";
@@ -17,6 +16,7 @@ import { trustNodes } from "../quorum/restart-guard.ts";
 import type { OptionalAsyncDisposable } from "../runtime/async-dispose.ts";
 import { createDeferred } from "../runtime/deferred.ts";
 import {
+  acquireIfFree,
   checkWork,
   leaseOrNull,
   runIfFree,
@@ -24,7 +24,7 @@ import {
   sortArguments,
   type TryArguments,
   type TryUsingResult,
-  tryPolicy,
+  warnOfIgnoredWait,
 } from "./calls.ts";
 import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
@@ -103,7 +103,8 @@ export class Redlock<Fencing extends boolean = boolean> {
   }
 
   /**
-   * Acquires the lock if it is free. Resolves with a lease, or with null if somebody else holds the lock.
+   * Acquires the lock if it is free. Resolves with a lease, or with null if somebody else holds the lock. To wait for
+   * Redis during an outage, set `outageWaitMs`.
    *
    * Returns null without a request if this `Redlock` object already holds the resource. If several clients split the
    * votes, they retry for at most one `nodeTimeoutMs`. One of them gets the lock, as long as the nodes answer within a
@@ -121,8 +122,8 @@ export class Redlock<Fencing extends boolean = boolean> {
   ): Promise<Lease<NoInfer<Fenced>> | null> {
     const state = this["~state"]();
     const settings = this["~resolve"](options);
-    const policy = tryPolicy(state.engine, options);
-    return await leaseOrNull(acquireMutex(state, resource, settings, policy));
+    warnOfIgnoredWait(state.engine, options);
+    return await leaseOrNull(acquireMutexIfFree(state, resource, settings));
   }
 
   /**
@@ -164,7 +165,7 @@ export class Redlock<Fencing extends boolean = boolean> {
 
   /**
    * Runs `work` under the lock if the lock is free, and skips it otherwise. Resolves with `{ ran: true, value }` or
-   * `{ ran: false, remainingMs }`.
+   * `{ ran: false, remainingMs }`. To wait for Redis during an outage, set `outageWaitMs`.
    *
    * If several clients try a free lock at once, one of them gets it, as with {@link Redlock.tryAcquire}.
    *
@@ -180,7 +181,10 @@ export class Redlock<Fencing extends boolean = boolean> {
     options: UsingOptions<Fenced>,
     work: Work<Value, NoInfer<Fenced>>,
   ): Promise<TryUsingResult<Value>>;
-  /** Runs `work` under the lock if the lock is free, and skips it otherwise. */
+  /**
+   * Runs `work` under the lock if the lock is free, and skips it otherwise. To wait for Redis during an outage, set
+   * `outageWaitMs`.
+   */
   tryUsing<Value, Fenced extends boolean = Fencing>(
     resource: string | readonly string[],
     work: Work<Value, NoInfer<Fenced>>,
@@ -194,8 +198,8 @@ export class Redlock<Fencing extends boolean = boolean> {
     checkWork(work, "tryUsing(resource, options, work)");
     const state = this["~state"]();
     const settings = this["~resolve"](options, state.usingSettings);
-    const policy = tryPolicy(state.engine, options);
-    return await runIfFree(state.engine, acquireMutex(state, resource, settings, policy), work);
+    warnOfIgnoredWait(state.engine, options);
+    return await runIfFree(state.engine, acquireMutexIfFree(state, resource, settings), work);
   }
 
   /** Asks every node who holds the lock, and for how long. Changes nothing, and does not reject if nodes fail. */
@@ -363,13 +367,23 @@ function acquireMutex(
   state: State,
   resource: string | readonly string[],
   settings: Settings,
-  policy?: WaitPolicy,
 ): Promise<LeaseState> {
   return acquire(
     openEngine(state),
     new MutexPrimitive(normalizeResources(resource), settings),
     settings,
-    policy,
+  );
+}
+
+function acquireMutexIfFree(
+  state: State,
+  resource: string | readonly string[],
+  settings: Settings,
+): Promise<LeaseState> {
+  const engine = openEngine(state);
+  const mutex = new MutexPrimitive(normalizeResources(resource), settings);
+  return acquireIfFree(engine, settings, mutex.resources, (policy) =>
+    acquire(engine, mutex, settings, policy),
   );
 }
 

@@ -20,6 +20,17 @@ export interface CallOptions<Fencing extends boolean = boolean> {
    */
   readonly waitMs?: number | undefined;
   /**
+   * How long `tryUsing` and `tryAcquire` wait for Redis, or for a majority of the nodes, in milliseconds: from 0 to
+   * Infinity. If the outage lasts longer, they throw a QuorumUnreachableError. They still do not wait for a holder.
+   * Other calls ignore this option, and wait up to `waitMs`.
+   *
+   * It is meant for scheduled jobs, together with `minHoldMs`. A long wait can make a job run twice, so read "A
+   * scheduled job" in `docs/guides/recipes.md` before you choose a value.
+   *
+   * @defaultValue 0
+   */
+  readonly outageWaitMs?: number | undefined;
+  /**
    * The first delay before a retry, in milliseconds, above 0. While nodes fail, the delay doubles with each attempt, up
    * to ten times this value. If attempts are slow, as when nodes hang, twice their duration takes the place of this value.
    *
@@ -39,6 +50,9 @@ export interface CallOptions<Fencing extends boolean = boolean> {
   /**
    * How long one node may take to answer, in milliseconds, above 0. It is capped at half of `ttlMs`. With Infinity, a
    * call waits for a majority for as long as the lock would be valid.
+   *
+   * If you raise it, choose a `ttlMs` of at least five times this value, and at least 10_000. Otherwise a lease can
+   * expire before the adapter has replaced a connection that has died silently.
    *
    * A node that is opening its TCP connection gets up to twice this time, but an attempt takes the extra time from what
    * is left of `waitMs`. So with `waitMs: 0`, this timeout has to cover connecting, too. `tryAcquire` and `tryUsing`

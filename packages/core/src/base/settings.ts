@@ -34,6 +34,7 @@ export type Settings = {
 const CALL_RULES: Record<keyof UsingOptions, Rule> = {
   ttlMs: LEASE_MS,
   waitMs: WAITING_MS,
+  outageWaitMs: WAITING_MS,
   retryDelayMs: POSITIVE_MS,
   retryJitter: FRACTION,
   nodeTimeoutMs: POSITIVE_OR_ENDLESS_MS,
@@ -80,6 +81,7 @@ export const RULES: Record<keyof RedlockOptions, Rule> = {
 const DEFAULTS: Settings = Object.freeze({
   ttlMs: 10_000,
   waitMs: 10_000,
+  outageWaitMs: 0,
   autoExtend: false,
   retryDelayMs: 100,
   retryJitter: 0.5,

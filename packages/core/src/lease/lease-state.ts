@@ -42,9 +42,18 @@ export class LeaseState extends BaseLease {
   #isTracked = false;
   #release: Promise<ReleaseOutcome> | undefined;
 
-  /** @param leftMs - How long the lease still lasts. */
-  constructor(host: LeaseHost, turn: Turn, lock: HeldLock, leftMs: number) {
-    super(lock, turn.settings, turn.primitive.resources, leftMs);
+  /**
+   * @param leftMs - How long the lease still lasts.
+   * @param resources - The array that its events share with those of its call.
+   */
+  constructor(
+    host: LeaseHost,
+    turn: Turn,
+    lock: HeldLock,
+    leftMs: number,
+    resources: readonly string[] = turn.primitive.resources,
+  ) {
+    super(lock, turn.settings, resources, leftMs);
     this.#host = host;
     this.#turn = turn;
     this.#link = host.leases.add(this);

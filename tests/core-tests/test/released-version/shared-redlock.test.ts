@@ -1,5 +1,6 @@
 import { pathToFileURL } from "node:url";
 import { describe, expect, it } from "vitest";
+import { Deployment } from "../memory/deployment.ts";
 import { type Copy, compete, KINDS, type Kind } from "../memory/every-kind.ts";
 import { useBuilds } from "./build.ts";
 import { bothOrders, type Version, withNewest } from "./releases.ts";
@@ -30,3 +31,11 @@ describe.each(bothOrders(withNewest("a52622c9")))(
     );
   },
 );
+
+it("a Semaphore of a52622c9 accepts the newer option outageWaitMs on this version's Redlock", async () => {
+  const { Semaphore } = await load("a52622c9");
+  const deployment = new Deployment(1);
+  const semaphore = new Semaphore(deployment.redlock(), "a", 1);
+  const result = await deployment.run(semaphore.tryUsing({ outageWaitMs: 8_000 }, () => 1));
+  expect(result).toEqual({ ran: true, value: 1 });
+});

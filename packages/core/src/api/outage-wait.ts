@@ -1,0 +1,86 @@
+import type { Engine } from "../acquire/engine.ts";
+import { describeRefusal } from "../acquire/refusal.ts";
+import type { OuterCall, WaitPolicy } from "../acquire/wait-policy.ts";
+import { isCrossSlot } from "../base/error-kinds.ts";
+import { isRedlockError } from "../base/errors.ts";
+import type { Settings } from "../base/settings.ts";
+import type { LeaseState } from "../lease/lease-state.ts";
+import { backoffMs } from "../waiting/backoff.ts";
+import { CancellableWait } from "../waiting/cancellable-wait.ts";
+
+/** Acquires one particular lock. */
+export type AcquireLock = (policy: WaitPolicy) => Promise<LeaseState>;
+
+/** Tries a lock, and tries it again for `outageWaitMs` while no majority answers. The events show one call. */
+export async function waitOutOutage(
+  { nodeGroup, activeWaits }: Engine,
+  settings: Settings,
+  resources: readonly string[],
+  acquireLock: AcquireLock,
+): Promise<LeaseState> {
+  const { clock, outageWaitMs, signal } = settings;
+  const wait = new CancellableWait(clock, outageWaitMs, signal, activeWaits);
+  const outerCall: OuterCall = { resources, wait, failedAttempts: 0 };
+  const tryLock = (): Promise<LeaseState> =>
+    acquireLock({ isTry: true, outerCall, hidesRefusal: () => true });
+  try {
+    return await tryUntilAnswered(tryLock, wait, settings);
+  } catch (error) {
+    const reason = describeRefusal(error, settings);
+    nodeGroup.events.emit("refused", { resources, waitedMs: wait.waitedMs(), ...reason });
+    throw error;
+  } finally {
+    wait.end();
+  }
+}
+
+async function tryUntilAnswered(
+  tryLock: () => Promise<LeaseState>,
+  wait: CancellableWait,
+  settings: Settings,
+): Promise<LeaseState> {
+  let outageError: unknown;
+  let unansweredTryMs = 0;
+  let followsOutage = false;
+  for (let tries = 0; ; tries++) {
+    wait.throwIfStopped();
+    const startMs = wait.waitedMs();
+    try {
+      return await tryLock();
+    } catch (error) {
+      if (isOutage(error)) {
+        outageError = error;
+        unansweredTryMs = wait.waitedMs() - startMs;
+        followsOutage = true;
+      } else if (followsOutage && isRedlockError(error, "RESOURCE_HELD")) {
+        // Right after an outage, the keys of failed attempts look like a holder. So this refusal gets one more try.
+        followsOutage = false;
+      } else {
+        throw error;
+      }
+    }
+    // Even after a refusal: if that is wrong, every machine would skip the work in silence.
+    if (wait.leftMs() === 0) throw outageError;
+    await wait.sleep(Math.min(choosePauseMs(settings, tries, unansweredTryMs), wait.leftMs()));
+  }
+}
+
+/** Whether the nodes have failed in a way that waiting may cure. */
+function isOutage(error: unknown): boolean {
+  if (!isRedlockError(error, "QUORUM_UNREACHABLE")) return false;
+  const { votes } = error;
+  const isNodeListMismatch = votes.length === 0;
+  const hasCrossSlot = votes.some((vote) => vote.outcome === "failed" && isCrossSlot(vote.cause));
+  return !isNodeListMismatch && !hasCrossSlot;
+}
+
+/**
+ * The pause grows with the number of tries. After a try that has timed out it is about twice as long as that try,
+ * because the release of its keys is repeated only after a timeout, too.
+ */
+function choosePauseMs(settings: Settings, tries: number, unansweredTryMs: number): number {
+  const uniform = settings.random.uniform();
+  const growingMs = backoffMs(settings, tries, 0, uniform);
+  const afterTimeoutMs = backoffMs(settings, 0, unansweredTryMs, uniform);
+  return Math.max(growingMs, afterTimeoutMs);
+}
