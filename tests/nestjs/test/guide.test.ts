@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import "reflect-metadata";
 import { fileURLToPath } from "node:url";
 import { Controller, Post, type Type } from "@nestjs/common";
@@ -163,6 +164,19 @@ it("one of two NestJS instances does each run of the @Cron method, even if the o
   expect(cleanUp).toHaveBeenCalledTimes(2);
   await first.tick();
   expect(cleanUp).toHaveBeenCalledTimes(2);
+});
+
+it("one of two NestJS instances does a run of the @Cron method that is due while Redis stalls", async () => {
+  const pool = await startServers(1);
+  onTestFinished(() => pool.stop());
+  const redis = pool.servers[0]!;
+  vi.stubEnv("REDIS_URLS", redis.url);
+  const cleanUp = vi.fn(async () => {});
+  const [first, second] = [await startInstance(cleanUp), await startInstance(cleanUp)];
+
+  await redis.hang();
+  await Promise.all([first.tick(), second.tick(), sleep(1_500).then(() => redis.resume())]);
+  expect(cleanUp).toHaveBeenCalledTimes(1);
 });
 
 it("with the guide's overrides, a testing module takes locks without REDIS_URLS", async () => {
