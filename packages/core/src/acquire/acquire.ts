@@ -46,7 +46,7 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
       }
       const reused = turn.followPreviousTask();
       if (reused) {
-        const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs);
+        const lease = new LeaseState(engine, turn, reused.lock, reused.leftMs, call.resources);
         return reportLease(call, lease, call.failedAttempts);
       }
       const attempting = attempt(call);
@@ -85,9 +85,8 @@ function reportLease(
   return lease;
 }
 
-function reportRefusal({ engine, primitive, settings, wait, policy }: Call, error: unknown): void {
+function reportRefusal({ engine, resources, settings, wait, policy }: Call, error: unknown): void {
   const reason = describeRefusal(error, settings);
   if (policy.hidesRefusal?.(reason.code)) return;
-  const { resources } = primitive;
   engine.nodeGroup.events.emit("refused", { resources, waitedMs: wait.waitedMs(), ...reason });
 }

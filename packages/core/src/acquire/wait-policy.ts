@@ -14,7 +14,7 @@ export interface WaitPolicy {
   readonly turn?: Turn | undefined;
   /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */
   readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
-  /** Set if it is one try of a call with `outageWaitMs`. Its events then describe that call. */
+  /** The call with `outageWaitMs` to which this try belongs. The events describe that call. */
   readonly outerCall?: OuterCall;
 }
 

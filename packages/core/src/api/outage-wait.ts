@@ -5,6 +5,7 @@ import { isCrossSlot } from "../base/error-kinds.ts";
 import { isRedlockError } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
+import { setCallerStack } from "../runtime/caller-stack.ts";
 import { backoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 
@@ -48,6 +49,8 @@ async function tryUntilAnswered(
     try {
       return await tryLock();
     } catch (error) {
+      // The reason of an abort can be anything, also an error of another lock.
+      wait.throwIfStopped();
       if (isOutage(error)) {
         outageError = error;
         unansweredTryMs = wait.waitedMs() - startMs;
@@ -59,8 +62,8 @@ async function tryUntilAnswered(
         throw error;
       }
     }
-    // Even after a refusal: if that is wrong, every machine would skip the work in silence.
-    if (wait.leftMs() === 0) throw outageError;
+    // A refusal that cannot be checked again may be wrong. With the outage's error, the work is not skipped in silence.
+    if (wait.leftMs() === 0) throw setCallerStack(outageError as Error);
     await wait.sleep(Math.min(choosePauseMs(settings, tries, unansweredTryMs), wait.leftMs()));
   }
 }

@@ -78,7 +78,7 @@ export interface RedlockEvents {
    * again, at most every 10 seconds.
    */
   nodeListMismatch: { readonly error: Error };
-  /** A call has to wait. It tries again after `delayMs` at the latest. */
+  /** A call has to wait. It tries again after `delayMs` at the latest. `tryAcquire` and `tryUsing` never emit it. */
   waiting: {
     readonly resources: readonly string[];
     readonly delayMs: number;

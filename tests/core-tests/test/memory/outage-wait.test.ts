@@ -57,7 +57,7 @@ describe.each([
     expect(refusals[0]!.resources).toBe(attempts[0]!.resources);
   });
 
-  it("waiting for an outage costs at most about twice the commands of using", async () => {
+  it("a wait of 8 seconds costs at most about twice the commands of using", async () => {
     async function countCommands(call: (redlock: Redlock) => Promise<unknown>) {
       const world = startOutage(60_000, fault, count);
       let commands = 0;
@@ -170,6 +170,21 @@ it.each([
     expect(job).toHaveBeenCalledTimes(runs);
   },
 );
+
+it.each([
+  ["QuorumUnreachableError", 20_000],
+  ["RedlockClosedError", 200],
+])("the %s that ends the wait of a writer has the stack of its caller", async (name, closeMs) => {
+  const world = startOutage(60_000);
+  const redlock = world.redlock(WAIT);
+  world.clock.after(closeMs, () => redlock.close());
+  async function rebuildIndex() {
+    await createLock("writer", redlock).tryUsing(() => {});
+  }
+  const error = await world.run(rebuildIndex().catch((thrown) => thrown));
+  expect(error.name).toBe(name);
+  expect(error.stack).toContain("rebuildIndex");
+});
 
 it("work that fails in an outage does not run again", async () => {
   const world = new Deployment(1);
