@@ -72,7 +72,7 @@ const QUICK: Readonly<Record<string, readonly string[]>> = {
   ],
   connection: ["**/*"],
   driver: ["**/*"],
-  ioredis: ["!(cluster|connection|options|sentinel)"],
+  ioredis: ["!(cluster|connection|lost-sentinel|options|sentinel)"],
   redis: ["!(cluster|name|options|sentinel)"],
   upstash: ["*"],
   bun: ["*"],

@@ -58,7 +58,7 @@ export interface Driver extends IoredisClient {
   readonly connector?: {
     /** The listed Sentinels and those that they have named. Undocumented, so only discovery.ts reads it. */
     readonly sentinelIterator?: { readonly sentinels?: readonly Address[] };
-    /** The connections that listen to Sentinels. Undocumented, so only socket.ts reads it. */
+    /** The connections that listen to Sentinels. Undocumented, so only socket.ts uses it. */
     readonly failoverDetector?: {
       readonly sentinels?: readonly { readonly client: Driver }[];
     } | null;

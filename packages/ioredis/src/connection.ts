@@ -10,7 +10,13 @@ import { call } from "./call.ts";
 import type { Driver, DriverError } from "./client.ts";
 import { routeCluster } from "./cluster.ts";
 import { nodeName } from "./name.ts";
-import { createBatching, guardInnerConnections, ignoreLaterErrors, unrefSocket } from "./socket.ts";
+import {
+  createBatching,
+  guardInnerConnections,
+  guardSentinelSubscriptions,
+  ignoreLaterErrors,
+  unrefSocket,
+} from "./socket.ts";
 
 /** ioredis emits the events of a new connection through `process.nextTick`. */
 const FAKED_NEXT_TICK =
@@ -22,6 +28,7 @@ export function connect(driver: Driver, events: ConnectionEvents): Connection {
   unrefSocket(driver);
   driver.on("error", () => ignoreLaterErrors(driver));
   guardInnerConnections(driver);
+  guardSentinelSubscriptions(driver);
   reportFailure(driver, events);
   reportReady(driver, events);
   driver.on("message", events.onMessage);

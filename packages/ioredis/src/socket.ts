@@ -63,6 +63,21 @@ const listSentinels = ({ connector }: Driver): Driver[] =>
 const ignore = (): void => {};
 
 /**
+ * Keeps the loss of a Sentinel from ending the process. When ioredis 5 reconnects to one, it subscribes again without a
+ * `catch`. That command is rejected if it times out, if the Sentinel refuses it or stays away, or if the driver closes.
+ */
+export function guardSentinelSubscriptions(driver: Driver): void {
+  driver.on("connect", () => {
+    for (const sentinel of listSentinels(driver)) {
+      // `sentinelCommandTimeout` is meant for the question for the master. A listener can wait until its Sentinel is back.
+      Reflect.set(sentinel.options, "commandTimeout", undefined);
+      const subscribe = sentinel.subscribe.bind(sentinel);
+      sentinel.subscribe = (...args) => subscribe(...args).catch(ignore);
+    }
+  });
+}
+
+/**
  * Call it at a driver's error, to keep a second error of its socket from ending the process: ioredis listens only for the
  * first. A socket that is closed during the TLS handshake can have two, a bad certificate and then the server's alert.
  */
