@@ -7,6 +7,7 @@ import {
   type ScriptClient,
   ServerList,
   toKeys,
+  withoutPassword,
 } from "@redlatch/drop-in";
 import Bluebird from "bluebird";
 import type { BluebirdPromise, Disposer } from "./bluebird.ts";
@@ -105,7 +106,9 @@ export class Redlock extends EventEmitter {
    */
   quit(callback?: Redlock.Callback<void>): BluebirdPromise<void> {
     const closed = currentServers(this).close();
-    const replies = closed.then(() => Promise.all(this.servers.map(quitClient)));
+    const replies = closed
+      .then(() => Promise.all(this.servers.map(quitClient)))
+      .catch((error) => Promise.reject(withoutPassword(error)));
     return settle(replies as Promise<never>, callback);
   }
 

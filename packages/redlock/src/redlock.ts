@@ -10,6 +10,7 @@ import {
   ServerList,
   toCoreSettings,
   toKeys,
+  withoutPassword,
 } from "@redlatch/drop-in";
 import { ExecutionError } from "./errors.ts";
 import { execute } from "./execute.ts";
@@ -106,7 +107,11 @@ export class Redlock extends EventEmitter {
   /** Waits for unanswered commands, for up to a second, and then quits all clients. */
   async quit(): Promise<void> {
     await ServerList.of(this, this.clients).close();
-    await Promise.all(Array.from(this.clients, (client) => client.quit()));
+    try {
+      await Promise.all(Array.from(this.clients, (client) => client.quit()));
+    } catch (error) {
+      throw withoutPassword(error);
+    }
   }
 
   /**

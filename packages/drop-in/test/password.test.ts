@@ -1,0 +1,74 @@
+import { inspect } from "node:util";
+import { startServers } from "@redlatch/test-servers";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { majors } from "../../ioredis/test/majors.ts";
+import { Mutex } from "../../redis-semaphore/src/index.ts";
+import Redlock5 from "../../redlock/src/index.ts";
+import { ours as Redlock4 } from "../../redlock-4/test/packages.ts";
+
+const password = "the-old-password";
+
+/** Everything that `console.log` can show, and what a serialiser finds that reads all properties of errors. */
+function log(value: unknown): string {
+  const readAll = (error: Error) => Reflect.ownKeys(error).map((key) => Reflect.get(error, key));
+  const json = JSON.stringify(value, (_, item) => (item instanceof Error ? readAll(item) : item));
+  return json + inspect(value, { depth: null, showHidden: true });
+}
+
+/** Each of these logs the events and the error of a call that fails. */
+const CALLS: Record<string, (client: never, onError: (error: unknown) => void) => unknown> = {
+  "redlock 5": (client, onError) =>
+    new Redlock5([client], { retryCount: 0 })
+      .on("error", onError)
+      .acquire(["a"], 10_000)
+      .catch(onError),
+  "redlock 4": (client, onError) =>
+    new Redlock4([client], { retryCount: 0 })
+      .on("clientError", onError)
+      .lock("a", 10_000)
+      .catch(onError),
+  "redis-semaphore": (client, onError) => new Mutex(client, "a").acquire().catch(onError),
+  "`quit` of redlock 5": (client, onError) => new Redlock5([client]).quit().catch(onError),
+  "`quit` of redlock 4": (client, onError) => new Redlock4([client]).quit().catch(onError),
+};
+
+describe.each(Object.entries(CALLS))("%s", (name, call) => {
+  async function logFailure(client: object): Promise<string> {
+    const lines: string[] = [];
+    await call(client as never, (error) => lines.push(log(error)));
+    return lines.join("\n");
+  }
+
+  it.each(majors)(`${name} hides the password that $driver has sent in vain`, async ({ Redis }) => {
+    await using pool = await startServers(1);
+    const server = pool.servers[0]!;
+    await server.command("CONFIG", "SET", "requirepass", "the-new-password");
+    const client = new Redis(server.url, { password }).on("error", () => {});
+    onTestFinished(() => client.disconnect());
+    const usersError = client.get("a").catch((error) => error);
+    const text = await logFailure(client);
+    expect(text).toContain("WRONGPASS");
+    expect(text).not.toContain(password);
+    expect((await usersError).command.name).toMatch(/^(auth|hello)$/);
+  });
+
+  it(`${name} hides a password that the server has repeated, in nested errors too`, async () => {
+    const message = `ERR unknown command 'auth', with args beginning with: '${password}' `;
+    const command = { name: "auth", args: [password] };
+    const lastNodeError = Object.assign(new Error(message), { command });
+    const cause = Object.assign(new Error("Failed to refresh slots cache."), { lastNodeError });
+    const fail = () => {
+      throw new Error(`Last error: ${message}`, { cause });
+    };
+    const text = await logFailure({ eval: fail, evalsha: fail, quit: fail });
+    expect(text).toContain("unknown command 'auth'");
+    expect(text).not.toContain(password);
+  });
+});
+
+it("a client's error is passed on even if it is frozen, and is its own cause", async () => {
+  const error = new Error("WRONGPASS");
+  Object.freeze(Object.assign(error, { cause: error, command: { name: "auth" } }));
+  const fail = () => Promise.reject(error);
+  await expect(new Mutex({ eval: fail, evalsha: fail }, "a").acquire()).rejects.toBe(error);
+});
