@@ -76,7 +76,7 @@ const QUICK: Readonly<Record<string, readonly string[]>> = {
   redis: ["!(cluster|name|options|sentinel)"],
   upstash: ["*"],
   bun: ["*"],
-  "drop-in": ["{attempt,holding,lease,retry,server-list,settings,tie,timing}"],
+  "drop-in": ["{attempt,duration,holding,lease,retry,server-list,settings,tie,timing}"],
   redlock: ["{lock,scenarios,settings,using}"],
   "redlock-4": ["{callbacks,lock,options,scenarios}"],
   "redis-semaphore": ["{command-order,identifier,members,refresh,scenarios,split-vote,waiting}"],

@@ -6,6 +6,7 @@
  * - `Holding` is a lock of either version of `redlock` on a `ServerList`, and `retry` repeats its operations.
  */
 export { attempt, takeOver, untilVerdict, type WaitForVotes } from "./attempt.ts";
+export { checkDuration } from "./check-duration.ts";
 export { CORE_SETTINGS, toCoreSettings } from "./core-settings.ts";
 export { type CallScript, createNodes, groupNodes, type ScriptClient } from "./create-nodes.ts";
 export { Failure } from "./failure.ts";

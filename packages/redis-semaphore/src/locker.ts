@@ -1,5 +1,5 @@
 import { CancellableWait, type RedisNode, systemClock } from "@redlatch/core/internal";
-import { type CallScript, createNodes } from "@redlatch/drop-in";
+import { type CallScript, checkDuration, createNodes } from "@redlatch/drop-in";
 import { LostLockError } from "./errors.ts";
 import { Holder } from "./holder.ts";
 import type { RedisClient, Settings } from "./options.ts";
@@ -61,6 +61,7 @@ export class Locker {
   }
 
   async tryAcquire(signal?: AbortSignal): Promise<boolean> {
+    checkDuration("lockTimeout", this.settings.givenLockTimeout);
     const wait = new CancellableWait(
       systemClock,
       this.settings.acquireTimeout,

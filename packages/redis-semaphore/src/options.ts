@@ -55,6 +55,8 @@ const DEFAULT_REFRESH_AT = 0.8;
 
 /** All options, with defaults filled in. */
 export interface Settings extends Required<TimeoutOptions> {
+  /** `lockTimeout` before it was rounded. Only acquiring checks it, because a release works with 0, too. */
+  readonly givenLockTimeout: number;
   readonly identifier: string;
   readonly identifierSuffix: string | undefined;
   /** Whether the program has chosen the identifier, so that other objects and processes may have it, too. */
@@ -82,6 +84,7 @@ export function resolveOptions(options: TimeoutOptions & IdentifierOptions): Set
   return {
     // Redis takes whole milliseconds. Programs pass strings, too, from environment variables.
     lockTimeout: toTtlMs(Number(lockTimeout)),
+    givenLockTimeout: lockTimeout,
     acquireTimeout: Number(acquireTimeout),
     acquireAttemptsLimit: Number(acquireAttemptsLimit),
     retryInterval: Math.max(0, Number(retryInterval) || 0),

@@ -1,6 +1,7 @@
 import { majorityAnswer, type Tally } from "@redlatch/core/internal";
 import {
   type CallScript,
+  checkDuration,
   Failure,
   Holding,
   retry,
@@ -38,6 +39,7 @@ export function acquireKeys(
   ttl: number,
   settings: Settings,
 ): Promise<Success> {
+  checkDuration("ttl", ttl);
   const coreSettings = toCoreSettings(toTtlMs(ttl), settings.driftFactor);
   const attempt = () => Holding.attempt(servers, toKeys(resources), coreSettings);
   return attemptAll(resources, settings, attempt);

@@ -114,7 +114,10 @@ export class Redlock extends EventEmitter {
 
   // No method calls its synonym: a subclass may override one of them and call the other.
 
-  /** Locks all resources together for `ttl` milliseconds. Rejects with a LockError if all attempts fail. */
+  /**
+   * Locks all resources together for `ttl` milliseconds. Rejects with a LockError if all attempts fail, and with a
+   * RangeError if `ttl` is 0 or less.
+   */
   lock(
     resource: string | string[],
     ttl: number,

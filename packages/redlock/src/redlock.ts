@@ -2,6 +2,7 @@ import { EventEmitter } from "node:events";
 import { lossReason, QuorumUnreachableError, type Tally } from "@redlatch/core/internal";
 import {
   type CallScript,
+  checkDuration,
   Failure,
   findHolding,
   Holding,
@@ -118,6 +119,7 @@ export class Redlock extends EventEmitter {
    * Locks all resources together for `duration` milliseconds.
    *
    * @throws ExecutionError if all attempts fail. If somebody else holds the lock, it is also a ResourceLockedError.
+   * @throws RangeError if `duration` is 0 or less.
    */
   async acquire(
     resources: string[],
@@ -126,6 +128,7 @@ export class Redlock extends EventEmitter {
   ): Promise<Lock> {
     const ttlMs = toTtlMs(duration);
     if (resources.length === 0) return new Lock(this, resources, "", [], Date.now() + ttlMs);
+    checkDuration("duration", duration);
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const servers = ServerList.of(this, this.clients);
     const coreSettings = toCoreSettings(ttlMs, resolved.driftFactor);
@@ -181,6 +184,7 @@ export class Redlock extends EventEmitter {
    * routine: if you return it, it is read without the lock.
    *
    * @throws ExecutionError if the lock cannot be acquired, and what the routine throws.
+   * @throws RangeError if `duration` is 0 or less.
    */
   using<Value>(
     resources: string[],
@@ -201,6 +205,7 @@ export class Redlock extends EventEmitter {
         : [settingsOrRoutine, lastRoutine];
     if (typeof routine !== "function") throw new TypeError("using needs a routine to run.");
     const ttlMs = toTtlMs(duration);
+    checkDuration("duration", duration);
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const { automaticExtensionThreshold } = resolved;
     if (automaticExtensionThreshold > duration - 100)
