@@ -5,7 +5,6 @@ import {
   RedlockEventEmitter,
   systemClock,
 } from "@redlatch/core/internal";
-import { withoutPassword } from "./without-password.ts";
 
 /** A client that runs scripts: of ioredis, ioredis-mock, node-redis 2 and 3, and others with these two methods. */
 export interface ScriptClient {
@@ -40,11 +39,7 @@ export function createNodes(clients: readonly ScriptClient[], call: CallScript):
     async send([name, script, keyCount, ...args]) {
       // A stub in a test may have only `evalsha`, or an `eval` that returns nothing.
       const method = name === "EVAL" && typeof client.eval === "function" ? "eval" : "evalsha";
-      try {
-        return (await call(client as never, method, script as string, Number(keyCount), args)) ?? 0;
-      } catch (error) {
-        throw withoutPassword(error);
-      }
+      return (await call(client as never, method, script as string, Number(keyCount), args)) ?? 0;
     },
   }));
 }

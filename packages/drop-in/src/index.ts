@@ -18,4 +18,3 @@ export { ServerList } from "./server-list.ts";
 export { resolveCallSettings, resolveSettings } from "./settings.ts";
 export { isTie, repeatWhileTied } from "./tie.ts";
 export { BACKGROUND_MS, LONGEST_DELAY_MS, sleep, startTimer, subdivide } from "./timing.ts";
-export { withoutPassword } from "./without-password.ts";

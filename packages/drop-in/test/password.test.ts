@@ -1,4 +1,5 @@
 import { inspect } from "node:util";
+import { Redlock } from "@redlatch/core";
 import { startServers } from "@redlatch/test-servers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { majors } from "../../ioredis/test/majors.ts";
@@ -28,6 +29,15 @@ const CALLS: Record<string, (client: never, onError: (error: unknown) => void) =
       .lock("a", 10_000)
       .catch(onError),
   "redis-semaphore": (client, onError) => new Mutex(client, "a").acquire().catch(onError),
+  "the core on a plain client": (
+    client: { evalsha(...args: string[]): Promise<unknown> },
+    onError,
+  ) =>
+    new Redlock([{ name: "own", send: ([, ...args]) => client.evalsha(...args) }], {
+      nodeTimeoutMs: 5_000,
+    })
+      .tryAcquire("a")
+      .catch(onError),
   "`quit` of redlock 5": (client, onError) => new Redlock5([client]).quit().catch(onError),
   "`quit` of redlock 4": (client, onError) => new Redlock4([client]).quit().catch(onError),
 };

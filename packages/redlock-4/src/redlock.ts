@@ -1,4 +1,5 @@
 import { EventEmitter } from "node:events";
+import { withoutPassword } from "@redlatch/core/internal";
 import {
   findHolding,
   type Holding,
@@ -7,7 +8,6 @@ import {
   type ScriptClient,
   ServerList,
   toKeys,
-  withoutPassword,
 } from "@redlatch/drop-in";
 import Bluebird from "bluebird";
 import type { BluebirdPromise, Disposer } from "./bluebird.ts";

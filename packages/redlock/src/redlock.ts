@@ -1,5 +1,10 @@
 import { EventEmitter } from "node:events";
-import { lossReason, QuorumUnreachableError, type Tally } from "@redlatch/core/internal";
+import {
+  lossReason,
+  QuorumUnreachableError,
+  type Tally,
+  withoutPassword,
+} from "@redlatch/core/internal";
 import {
   type CallScript,
   checkDuration,
@@ -11,7 +16,6 @@ import {
   ServerList,
   toCoreSettings,
   toKeys,
-  withoutPassword,
 } from "@redlatch/drop-in";
 import { ExecutionError } from "./errors.ts";
 import { execute } from "./execute.ts";

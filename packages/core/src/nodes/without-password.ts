@@ -5,9 +5,9 @@ const REPEATED_LOGIN = /(unknown command .(?:auth|hello).), with args beginning 
  * Removes the arguments of a refused login from a client's error and from those inside it, and returns the same error.
  * ioredis rejects all waiting commands with the error of its login.
  */
-export function withoutPassword(error: unknown): unknown {
+export function withoutPassword<Thrown>(error: Thrown): Thrown {
   // The loop also visits what it adds, but each error only once.
-  const errors = new Set([error]);
+  const errors = new Set<unknown>([error]);
   for (const current of errors) {
     const fields = Object(current);
     removeLogin(fields);
