@@ -14,7 +14,7 @@ export function openRestLink(address: Address): Link {
     try {
       const response = await fetch(address.target, {
         method: "POST",
-        headers: { authorization: `Bearer ${token}` },
+        headers: { authorization: `Bearer ${token}`, "content-type": "application/json" },
         body: JSON.stringify(command),
         redirect: "error",
         signal: request.signal,
