@@ -106,5 +106,5 @@ function describeError(error: unknown): string {
   const reasons = isRedlockError(source) ? source.votes.flatMap(failureReason) : [];
   const unsaid = reasons.filter((reason) => !message.includes(reason));
   const text = unsaid.length === 0 ? message : `${message} (${unsaid.join("; ")})`;
-  return text.replace(/\s*\n\s*/g, " ");
+  return text.replace(/\s+/g, (spaces) => (spaces.includes("\n") ? " " : spaces));
 }

@@ -136,7 +136,7 @@ function describeMismatch(shape: Driver & Foreign, client: unknown): string | un
   if (readOnly || role === "slave") return "a replica's";
   const addresses = (shape.startupNodes ?? sentinels ?? [shape.options]) as readonly Address[];
   // ioredis repeats addresses in its errors, and takes `redis//:secret@host` for the path of a socket.
-  return addresses.some(({ host, path }) => /:.*@/.test(`${host} ${path}`))
+  return addresses.some(({ host, path }) => /:[^:\n\r\u2028\u2029]*@/.test(`${host} ${path}`))
     ? "a URL for a host or path"
     : undefined;
 }

@@ -85,6 +85,13 @@ describe.each(drivers)("a client of $driver with a URL where an address belongs"
     expect(make(cluster(url))).not.toThrow();
   });
 
+  it("a long host made of colons does not block the process", () => {
+    const client = closing(new Redis({ host: ":".repeat(65_536), lazyConnect }));
+    const startMs = performance.now();
+    make(client)();
+    expect(performance.now() - startMs).toBeLessThan(500);
+  });
+
   it("a client with any other address is accepted", () => {
     for (const address of ["redis://user:secret@a:1", "/run/redis@1/redis.sock", "/run/a:1.sock"]) {
       expect(make(closing(new Redis(address, { lazyConnect })))).not.toThrow();

@@ -162,7 +162,11 @@ function mistakeIn(client: Candidate): string | undefined {
   const driver = client as Driver;
   const places = isCluster(driver) ? listRootNodes(driver) : [client.options];
   // node-redis repeats addresses in its errors.
-  if (places.some((place) => /:.*@/.test(`${place?.socket?.host} ${place?.socket?.path}`)))
+  if (
+    places.some((place) =>
+      /:[^:\n\r\u2028\u2029]*@/.test(`${place?.socket?.host} ${place?.socket?.path}`),
+    )
+  )
     return "a URL as host";
   return client.options?.readonly ? "a replica's" : undefined;
 }

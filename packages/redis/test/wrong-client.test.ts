@@ -64,6 +64,13 @@ describe.each(drivers)("a client of $driver with a URL where an address belongs"
   const url = "redis://user:secret@127.0.0.1:1";
   const refused = /got a URL as host$/;
 
+  it("a long host made of colons does not block the process", () => {
+    const client = createClient({ socket: { host: ":".repeat(65_536) } });
+    const startMs = performance.now();
+    make(client)();
+    expect(performance.now() - startMs).toBeLessThan(500);
+  });
+
   it("a URL in place of an address is refused, and not shown, as the driver's errors would show it", () => {
     expect(make(createClient({ socket: { host: url } }))).toThrow(refused);
     expect(make(createClient({ socket: { path: url } as never }))).toThrow(refused);

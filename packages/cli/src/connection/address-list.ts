@@ -4,7 +4,11 @@ import { type Address, parseAddress } from "./address.ts";
 
 /** An address ends at a space or semicolon, unless that is part of its credentials. */
 const WORD = /(?:["']?[a-z+]+:\/\/[^/?#\r\n]*@)?[^\s;]+/gi;
-const ENDS_WITH_SEED = /[?&](sentinel|cluster)=[^&]*$/;
+
+function endsWithSeed(address: string): boolean {
+  const lastParameter = address.slice(Math.max(0, address.lastIndexOf("&")));
+  return /[?&](sentinel|cluster)=/.test(lastParameter);
+}
 
 export const withoutComments = (text: string): string => text.replace(/(^|\s)#.*$/gm, "$1");
 
@@ -26,7 +30,7 @@ export function parseAddressList(text: string, source: string): readonly Address
     });
   return words.map((word, index) => {
     try {
-      if (ENDS_WITH_SEED.test(words[index - 1] ?? "") && !word.includes("://"))
+      if (endsWithSeed(words[index - 1] ?? "") && !word.includes("://"))
         throw new UsageError("would be another node: repeat &sentinel= or &cluster= before it");
       return parseAddress(unquote(word));
     } catch (error) {

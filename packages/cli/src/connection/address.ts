@@ -102,9 +102,16 @@ function toUrl(text: string): URL {
     : text.replace(/unix:\/\/([^/]*@)?\//i, "unix://$1localhost/");
   if (!/^[a-z+]+:\/\//i.test(full))
     refuse("must begin with redis:// or rediss://, or be host:port");
-  if (/#|\/\/[^/?]*(\/[^?]*|\?[^=]*)@/.test(full) || !URL.canParse(full))
+  if (hasUnencodedPassword(full) || !URL.canParse(full))
     refuse(`is not a URL like redis://host:port/db. ${ENCODE}`);
   return new URL(full);
+}
+
+/** Whether a `#`, `/` or `?` seems to be part of a password, whose start a parser would then take for the host. */
+function hasUnencodedPassword(url: string): boolean {
+  const paths = url.match(/(?<=\/\/[^/?]*\/)[^?]+/g) ?? [];
+  const parameterNames = url.match(/(?<=\/\/[^/?]*\?)[^=]+/g) ?? [];
+  return url.includes("#") || [...paths, ...parameterNames].some((part) => part.includes("@"));
 }
 
 const toEndpoint = ({ hostname, port }: URL, usualPort: number): Endpoint => ({

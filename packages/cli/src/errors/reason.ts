@@ -8,6 +8,11 @@ export function reasonText(cause: Error): string {
   return withoutSecrets(text);
 }
 
+/** Hides the user and the password in what follows the `//` of an address. */
+export const hideCredentials = (address: string): string => address.replace(/^.*@/, "***@");
+
 /** Removes credentials from an error's message. A server that does not know AUTH or HELLO repeats their arguments. */
 export const withoutSecrets = (message: string): string =>
-  message.replace(/\/\/[^\s'"]*@/g, "//***@").replace(/, with args beginning with:.*/s, "");
+  message
+    .replace(/(?<=\/\/)[^\s'"]+/g, hideCredentials)
+    .replace(/, with args beginning with:.*/s, "");

@@ -3,6 +3,7 @@ import type { Connection } from "../connection/connect.ts";
 import { NoAnswerError } from "../connection/in-time.ts";
 import { reasonText } from "../errors/reason.ts";
 import { isAuxiliaryKey, parsePermitName } from "../key-names.ts";
+import { compilePattern } from "./compile-pattern.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
 import { READERS_TOKEN } from "./read-status.ts";
 import { scanKeys } from "./scan-keys.ts";
@@ -89,11 +90,7 @@ async function findNames(
 
 /** A permit also matches by the name of its semaphore. */
 function createMatcher(pattern: string): (name: string) => boolean {
-  const source = pattern
-    .replace(/[\\^$.+()[\]{}|]/g, "\\$&")
-    .replaceAll("?", ".")
-    .replace(/\*+/g, ".*");
-  const expression = new RegExp(`^${source}$`, "su");
+  const expression = compilePattern(pattern);
   return (name) => {
     const base = findSemaphore(name) ?? name;
     return [name, base, base.replace(/^\{(.*)\}$/s, "$1")].some((each) => expression.test(each));

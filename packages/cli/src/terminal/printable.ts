@@ -1,3 +1,5 @@
+import { hideCredentials } from "../errors/reason.ts";
+
 /** Escapes what would add lines, reorder the text or control the terminal. Other clients choose names and owners. */
 const escapeControls = (text: string): string =>
   text.replace(
@@ -7,7 +9,7 @@ const escapeControls = (text: string): string =>
 
 /** Makes a text safe to show. It may contain a server's address that was given as the name of a lock. */
 export const printable = (text: string): string =>
-  escapeControls(text.replace(/((?:redis|valkey)[a-z+]*:\/\/)[^\s"]*@/gi, "$1***@"));
+  escapeControls(text.replace(/(?<=(?:redis|valkey)[a-z+]*:\/\/)[^\s"]+/gi, hideCredentials));
 
 /** Returns one line of JSON. `JSON.stringify` alone escapes only the control characters of ASCII. */
 export const jsonLine = (value: object): string => `${escapeControls(JSON.stringify(value))}\n`;

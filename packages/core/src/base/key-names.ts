@@ -41,8 +41,9 @@ export const permitLine = (base: string, permits: number): string => `${base}#of
 
 /** Reads the resource of a permit, such as `{api}#0`. Its base names the same semaphore as `api`. */
 export function parsePermitName(resource: string): { base: string; permit: number } | undefined {
-  const [, base, permit] = /^(.*\{.+\}.*)#(\d+)$/s.exec(resource) ?? [];
-  return base === undefined ? undefined : { base, permit: Number(permit) };
+  const [, base = "", permit] = /^(.*)#(\d+)$/s.exec(resource) ?? [];
+  const braces = findBraces(base);
+  return braces && braces !== "{}" ? { base, permit: Number(permit) } : undefined;
 }
 
 /**
@@ -57,7 +58,12 @@ export const siblingKey = (node: RedisNode, prefix: string, lockKey: string): st
  * The part of a key from its first `{` to its last `}`. Redis Cluster hashes the first pair of braces in it, and the
  * standard policy of Redis Cloud reads up to the last brace. Keys that have the same part are in one slot by both rules.
  */
-const BRACES = /\{.*\}/s;
+function findBraces(key: string): string | undefined {
+  const start = key.indexOf("{");
+  if (start === -1) return undefined;
+  const end = key.lastIndexOf("}");
+  return end > start ? key.slice(start, end + 1) : undefined;
+}
 
 /** Stands in for `{}` behind a name that has a hash tag already. No ordinary resource ends like this. */
 const NO_TAG = "%7B%7D";
@@ -68,7 +74,7 @@ const NO_TAG = "%7B%7D";
  */
 export function lineKey(node: RedisNode, lockKey: string): string {
   const storedKey = (node.keyPrefix ?? "") + lockKey;
-  const key = `${lockKey}:line${BRACES.test(storedKey) ? NO_TAG : `{${storedKey}}`}`;
+  const key = `${lockKey}:line${findBraces(storedKey) ? NO_TAG : `{${storedKey}}`}`;
   return node.colocate?.(key, lockKey) ?? key;
 }
 
@@ -78,7 +84,7 @@ export function lineKey(node: RedisNode, lockKey: string): string {
  */
 export function lineChannel(node: RedisNode, lockKey: string): string {
   const { keyPrefix = "" } = node;
-  const [braces] = (keyPrefix.includes("{") && BRACES.exec(keyPrefix + lockKey)) || [];
+  const braces = keyPrefix.includes("{") && findBraces(keyPrefix + lockKey);
   if (!braces) return lineKey(node, lockKey);
   return `${lockKey.replace(/[{}]/g, encodeURIComponent)}:line${braces}`;
 }
@@ -87,7 +93,32 @@ export function lineChannel(node: RedisNode, lockKey: string): string {
  * The key of a line repeats the lock's key in braces, with or without the client's prefix, or has encoded braces. A
  * Cluster client may encode those once more.
  */
-const LINE_KEY = /^(.+):line\{.*\1\}$|:line%(25)?7B/s;
+function isLineKey(key: string): boolean {
+  if (/:line%(25)?7B/.test(key)) return true;
+  if (!key.endsWith("}")) return false;
+  const text = key.slice(0, -1);
+  // The lock's key may contain `:line{` itself, so each border of the text could be that key.
+  return listBorders(text).some((length) => text.slice(length, -length).startsWith(":line{"));
+}
+
+/**
+ * The lengths of a text's borders: the shorter texts with which it both begins and ends. Uses the table of Knuth, Morris
+ * and Pratt, because comparing the two ends for each length would take quadratic time.
+ */
+function listBorders(text: string): number[] {
+  // For the first `end` characters of the text: the length of their longest border.
+  const table = [0, 0];
+  const longestBorder = (end: number): number => table[end] ?? 0;
+  for (let end = 1; end < text.length; end++) {
+    let length = longestBorder(end);
+    while (length > 0 && text[length] !== text[end]) length = longestBorder(length);
+    table.push(text[length] === text[end] ? length + 1 : 0);
+  }
+  const lengths: number[] = [];
+  for (let length = longestBorder(text.length); length > 0; length = longestBorder(length))
+    lengths.push(length);
+  return lengths;
+}
 
 /** Whether a key is stored beside the locks, and is no lock itself. */
 export function isAuxiliaryKey(key: string): boolean {
@@ -100,7 +131,7 @@ export function isAuxiliaryKey(key: string): boolean {
     NODE_LIST_PREFIX,
     MARKER_PREFIX,
   ];
-  return LINE_KEY.test(key) || prefixes.some((prefix) => key.startsWith(prefix));
+  return isLineKey(key) || prefixes.some((prefix) => key.startsWith(prefix));
 }
 
 /** Whether `key` is a sibling or the line of the lock. */

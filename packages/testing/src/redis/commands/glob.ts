@@ -1,3 +1,5 @@
+const STAR = "[\\s\\S]*";
+
 /** Converts a pattern of KEYS (`*`, `?`, `[a-z]`, `[^a]`, `\x`) to a regular expression. */
 export function globExpression(pattern: string): RegExp {
   const source = pattern.replace(
@@ -5,11 +7,16 @@ export function globExpression(pattern: string): RegExp {
     (_, escaped: string | undefined, not: string, set: string | undefined, char: string) => {
       if (escaped !== undefined) return literal(escaped);
       if (set !== undefined) return characterClass(not, set);
-      if (char === "*") return "[\\s\\S]*";
+      if (char === "*") return STAR;
       return char === "?" ? "[\\s\\S]" : literal(char);
     },
   );
-  return new RegExp(`^${source}$`);
+  const [start, ...parts] = source.split(STAR);
+  const end = parts.length > 0 ? STAR + parts.pop() : "";
+  // Between two stars, the first occurrence of a part is the best one. A lookahead never goes back to try the others,
+  // which would multiply the time by the key's length for each star.
+  const middle = parts.map((part, index) => `(?=(${STAR}?${part}))\\${index + 1}`).join("");
+  return new RegExp(`^${start}${middle}${end}$`);
 }
 
 function characterClass(not: string, set: string): string {

@@ -64,8 +64,8 @@ export function formatFixed(value: number, decimals: number): string {
 /** Reads a number like Lua 5.1's `tonumber` (C's strtod, with blanks around it). Undefined if it is not a number. */
 export function parseNumber(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text);
-  const trimmed = text.replace(/^[ \t\n\v\f\r]+|[ \t\n\v\f\r]+$/g, "");
-  if (/^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(trimmed)) {
+  const [, trimmed = ""] = /^[ \t\n\v\f\r]*(\S+)[ \t\n\v\f\r]*$/.exec(text) ?? [];
+  if (/^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(trimmed)) {
     return Number(trimmed);
   }
   const special = /^([+-]?)(?:0x([\da-f]+)|(inf(?:inity)?)|nan)$/i.exec(trimmed);
