@@ -1,4 +1,5 @@
 import type { RedisNode } from "./redis-node.ts";
+import { listBorders } from "./text-borders.ts";
 
 /* What the keys on the nodes are called. Released versions share these keys, so no name may change. */
 
@@ -99,25 +100,6 @@ function isLineKey(key: string): boolean {
   const text = key.slice(0, -1);
   // The lock's key may contain `:line{` itself, so each border of the text could be that key.
   return listBorders(text).some((length) => text.slice(length, -length).startsWith(":line{"));
-}
-
-/**
- * The lengths of a text's borders: the shorter texts with which it both begins and ends. Uses the table of Knuth, Morris
- * and Pratt, because comparing the two ends for each length would take quadratic time.
- */
-function listBorders(text: string): number[] {
-  // For the first `end` characters of the text: the length of their longest border.
-  const table = [0, 0];
-  const longestBorder = (end: number): number => table[end] ?? 0;
-  for (let end = 1; end < text.length; end++) {
-    let length = longestBorder(end);
-    while (length > 0 && text[length] !== text[end]) length = longestBorder(length);
-    table.push(text[length] === text[end] ? length + 1 : 0);
-  }
-  const lengths: number[] = [];
-  for (let length = longestBorder(text.length); length > 0; length = longestBorder(length))
-    lengths.push(length);
-  return lengths;
 }
 
 /** Whether a key is stored beside the locks, and is no lock itself. */
