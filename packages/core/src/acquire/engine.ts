@@ -63,4 +63,8 @@ export async function closeEngine(
   for (const lease of leases.toArray()) lease.schedule();
   if (platform.limitsWaitAtClose) await atMost(clock, 2 * roundTimeoutMs(nodes, settings), ended);
   else await ended;
+  // In a Worker, the rounds have cancelled their commands, and this request must not touch those of another.
+  if (platform.cancelsCommands) return;
+  // These leases are left to expire, so no release ends their unanswered attempts, which would keep the process alive.
+  for (const { lock } of leases.toArray()) lock.claim.writeOptions.abort();
 }

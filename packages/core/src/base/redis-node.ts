@@ -11,7 +11,7 @@ export interface SendOptions {
   readonly key: string;
   /**
    * Aborts when nobody needs the reply any more. You may ignore it, because the core has its own timeout. For a
-   * command that sets a lock's keys, it aborts only when those keys would have expired.
+   * command that sets a lock's keys, that may be as late as when those keys would have expired.
    *
    * After an abort, reject or stay pending: never resolve with anything but Redis' reply. This property is a getter,
    * so a spread copy of the options does not contain it.

@@ -1,7 +1,9 @@
 import { type CloseOptions, type Lease, RedlockClosedError } from "@redlatch/core";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
+import { createLock, KINDS } from "./deployment.ts";
 import { afterMicrotasks } from "./microtasks.ts";
 import { late, lost, only } from "./recording-node.ts";
+import { suspecting } from "./suspicion.ts";
 import { createSetup, heard, type TestSetup } from "./test-setup.ts";
 import type { Watched } from "./watched.ts";
 
@@ -455,4 +457,33 @@ it("after close, every call rejects without I/O", async () => {
   for (const call of calls) expect(await setup.failure(call())).toBeInstanceOf(RedlockClosedError);
   expect(setup.sent()).toHaveLength(before);
   await setup.clock.advance(10_001);
+});
+
+describe.each(KINDS)("if a %s is left to expire", (kind) => {
+  it.each(["hung", "suspected"])("close aborts its attempt on a %s node", async (state) => {
+    const setup = createSetup(3);
+    const redlock = state === "hung" ? setup.redlock() : await suspecting(setup, [0]);
+    setup.node(0).fault = lost;
+    await setup.run(createLock(kind, redlock).acquire());
+    const { signal } = setup.node(0).sent.at(-1)!.options;
+    expect(signal.aborted).toBe(false);
+    await setup.run(redlock.close());
+    expect(signal.aborted).toBe(true);
+    await setup.clock.advance(30_000);
+  });
+});
+
+it("close lets a slow node store a lock that is still held, which can be released later", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock();
+  setup.node(0).fault = async ({ options }, execute) => {
+    await pause(setup, 100);
+    options.signal.throwIfAborted();
+    return execute();
+  };
+  const lease = await setup.run(redlock.acquire("a"));
+  await setup.run(redlock.close());
+  expect(setup.values()).toEqual(["t1", "t1", "t1"]);
+  expect(await setup.release(lease)).toBe("released");
+  await setup.clock.advance(100);
 });
