@@ -55,9 +55,9 @@ export { type FailedVote, receivedVotes, type Vote, type VotesByNode } from "./b
 export { BaseLease } from "./lease/base-lease.ts";
 export { createNodeGroup, type NodeGroup } from "./nodes/node-group.ts";
 export { NodeHealth } from "./nodes/node-health.ts";
+export { removePassword } from "./nodes/remove-password.ts";
 export { requestVote } from "./nodes/run-script.ts";
 export type { Script, ScriptCommand } from "./nodes/script.ts";
-export { withoutPassword } from "./nodes/without-password.ts";
 export { MutexPrimitive } from "./primitives/mutex/mutex.ts";
 export { Claim } from "./quorum/claim.ts";
 export type { BuildCommand, Contents, Primitive } from "./quorum/primitive.ts";

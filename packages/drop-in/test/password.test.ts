@@ -49,7 +49,7 @@ describe.each(Object.entries(CALLS))("%s", (name, call) => {
     return lines.join("\n");
   }
 
-  it.each(majors)(`${name} hides the password that $driver has sent in vain`, async ({ Redis }) => {
+  it.each(majors)(`${name} hides a refused password of $driver`, async ({ Redis }) => {
     await using pool = await startServers(1);
     const server = pool.servers[0]!;
     await server.command("CONFIG", "SET", "requirepass", "the-new-password");

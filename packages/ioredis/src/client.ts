@@ -122,6 +122,9 @@ interface Foreign {
   readonly createScript?: unknown;
 }
 
+/** Matches `:password@` on one line. It stops at the next colon, which keeps its time linear. */
+const URL_PASSWORD = /:[^:\n\r\u2028\u2029]*@/;
+
 function describeMismatch(shape: Driver & Foreign, client: unknown): string | undefined {
   if (shape.isOpen !== undefined) return "node-redis: use @redlatch/redis";
   if (shape.createScript) return "Upstash: use @redlatch/upstash";
@@ -136,7 +139,7 @@ function describeMismatch(shape: Driver & Foreign, client: unknown): string | un
   if (readOnly || role === "slave") return "a replica's";
   const addresses = (shape.startupNodes ?? sentinels ?? [shape.options]) as readonly Address[];
   // ioredis repeats addresses in its errors, and takes `redis//:secret@host` for the path of a socket.
-  return addresses.some(({ host, path }) => /:[^:\n\r\u2028\u2029]*@/.test(`${host} ${path}`))
+  return addresses.some(({ host, path }) => URL_PASSWORD.test(`${host} ${path}`))
     ? "a URL for a host or path"
     : undefined;
 }

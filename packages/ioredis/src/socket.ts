@@ -69,7 +69,7 @@ const ignore = (): void => {};
 export function guardSentinelSubscriptions(driver: Driver): void {
   driver.on("connect", () => {
     for (const sentinel of listSentinels(driver)) {
-      // `sentinelCommandTimeout` is meant for the question for the master. A listener can wait until its Sentinel is back.
+      // `sentinelCommandTimeout` should limit only the request for the master's address.
       Reflect.set(sentinel.options, "commandTimeout", undefined);
       const subscribe = sentinel.subscribe.bind(sentinel);
       sentinel.subscribe = (...args) => subscribe(...args).catch(ignore);

@@ -147,6 +147,9 @@ interface Foreign {
   readonly isCluster: boolean;
 }
 
+/** Matches `:password@` on one line. It stops at the next colon, which keeps its time linear. */
+const URL_PASSWORD = /:[^:\n\r\u2028\u2029]*@/;
+
 function mistakeIn(client: Candidate): string | undefined {
   if (client?.createScript) return "Upstash: use @redlatch/upstash";
   if (client?.isCluster != null) return "ioredis: use @redlatch/ioredis";
@@ -162,11 +165,7 @@ function mistakeIn(client: Candidate): string | undefined {
   const driver = client as Driver;
   const places = isCluster(driver) ? listRootNodes(driver) : [client.options];
   // node-redis repeats addresses in its errors.
-  if (
-    places.some((place) =>
-      /:[^:\n\r\u2028\u2029]*@/.test(`${place?.socket?.host} ${place?.socket?.path}`),
-    )
-  )
+  if (places.some((place) => URL_PASSWORD.test(`${place?.socket?.host} ${place?.socket?.path}`)))
     return "a URL as host";
   return client.options?.readonly ? "a replica's" : undefined;
 }

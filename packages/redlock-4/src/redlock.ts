@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { withoutPassword } from "@redlatch/core/internal";
+import { removePassword } from "@redlatch/core/internal";
 import {
   findHolding,
   type Holding,
@@ -108,7 +108,7 @@ export class Redlock extends EventEmitter {
     const closed = currentServers(this).close();
     const replies = closed
       .then(() => Promise.all(this.servers.map(quitClient)))
-      .catch((error) => Promise.reject(withoutPassword(error)));
+      .catch((error) => Promise.reject(removePassword(error)));
     return settle(replies as Promise<never>, callback);
   }
 

@@ -2,8 +2,8 @@ import { EventEmitter } from "node:events";
 import {
   lossReason,
   QuorumUnreachableError,
+  removePassword,
   type Tally,
-  withoutPassword,
 } from "@redlatch/core/internal";
 import {
   type CallScript,
@@ -115,7 +115,7 @@ export class Redlock extends EventEmitter {
     try {
       await Promise.all(Array.from(this.clients, (client) => client.quit()));
     } catch (error) {
-      throw withoutPassword(error);
+      throw removePassword(error);
     }
   }
 
@@ -132,6 +132,7 @@ export class Redlock extends EventEmitter {
   ): Promise<Lock> {
     const ttlMs = toTtlMs(duration);
     if (resources.length === 0) return new Lock(this, resources, "", [], Date.now() + ttlMs);
+    // Not earlier, because `extend` calls this method for a lock without resources, and accepts 0.
     checkDuration("duration", duration);
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const servers = ServerList.of(this, this.clients);

@@ -49,7 +49,7 @@ async function tryUntilAnswered(
     try {
       return await tryLock();
     } catch (error) {
-      // The reason of an abort can be anything, also an error of another lock.
+      // The reason of an abort may be another lock's error, which must not count as an outage.
       wait.throwIfStopped();
       if (isOutage(error)) {
         outageError = error;

@@ -3,9 +3,10 @@ const REPEATED_LOGIN = /(unknown command .(?:auth|hello).), with args beginning 
 
 /**
  * Removes the arguments of a refused login from a client's error and from those inside it, and returns the same error.
- * ioredis rejects all waiting commands with the error of its login.
+ * ioredis rejects all waiting commands with the error of its login. The adapters clean their own errors, so this is for
+ * the replacements and for plain drivers, which send on the user's connection.
  */
-export function withoutPassword<Thrown>(error: Thrown): Thrown {
+export function removePassword<Thrown>(error: Thrown): Thrown {
   // The loop also visits what it adds, but each error only once.
   const errors = new Set<unknown>([error]);
   for (const current of errors) {
