@@ -132,7 +132,7 @@ export class Redlock extends EventEmitter {
   ): Promise<Lock> {
     const ttlMs = toTtlMs(duration);
     if (resources.length === 0) return new Lock(this, resources, "", [], Date.now() + ttlMs);
-    // Not earlier, because `extend` calls this method for a lock without resources, and accepts 0.
+    // This check follows the return, because `extend` accepts 0 and calls this method for a lock without resources.
     checkDuration("duration", duration);
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const servers = ServerList.of(this, this.clients);

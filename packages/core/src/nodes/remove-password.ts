@@ -4,7 +4,7 @@ const REPEATED_LOGIN = /(unknown command .(?:auth|hello).), with args beginning 
 /**
  * Removes the arguments of a refused login from a client's error and from those inside it, and returns the same error.
  * ioredis rejects all waiting commands with the error of its login. The adapters clean their own errors, so this is for
- * the replacements and for plain drivers, which send on the user's connection.
+ * the replacements and for nodes from `defineNode`, which send on the user's connection.
  */
 export function removePassword<Thrown>(error: Thrown): Thrown {
   // The loop also visits what it adds, but each error only once.
