@@ -1,33 +1,34 @@
+import { existsSync } from "node:fs";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** The files that keep a core busy for a long time, longest first. Most others wait for servers much of the time. */
 const BUSY = [
-  "mutations/mutations",
-  "install/test/documented-commands",
-  "install/test/install",
-  "install/test/demo",
-  "released-version/command-line",
-  "kinds/every-setup",
-  "released-version/shared-locks",
-  "simulation/more-seeds",
-  "install/test/aliases",
-  "differential/memory-node",
-  "memory/fairness",
-  "simulation/reporting",
-  "released-version/rolling-deployment",
-  "simulation/elections",
-  "simulation/fencing-search",
-  "simulation/runner",
-  "lua-54/lua-54",
-  "core/test/options.property",
-  "memory/line",
-  "memory/after-an-outage",
-  "memory/rolling-restart",
-  "memory/permit-turns",
-  "simulation/shared-locks",
-  "simulation/once",
-  "simulation/counter-search",
-  "simulation/determinism",
+  "tests/core-tests/test/mutations/mutations.test.ts",
+  "tests/install/test/documented-commands.test.ts",
+  "tests/install/test/install.test.ts",
+  "tests/install/test/demo.test.ts",
+  "tests/core-tests/test/released-version/command-line.test.ts",
+  "tests/core-tests/test/real-servers/kinds/every-setup.test.ts",
+  "tests/core-tests/test/released-version/shared-locks.test.ts",
+  "tests/core-tests/test/simulation/more-seeds.test.ts",
+  "tests/install/test/aliases.test.ts",
+  "tests/core-tests/test/differential/memory-node.test.ts",
+  "tests/core-tests/test/memory/waiting/fairness.slow.test.ts",
+  "tests/core-tests/test/simulation/reporting.test.ts",
+  "tests/core-tests/test/released-version/rolling-deployment.test.ts",
+  "tests/core-tests/test/simulation/elections.test.ts",
+  "tests/core-tests/test/simulation/fencing-search.test.ts",
+  "tests/core-tests/test/simulation/runner.test.ts",
+  "tests/core-tests/test/lua-54/lua-54.test.ts",
+  "packages/core/test/options.property.slow.test.ts",
+  "tests/core-tests/test/memory/waiting/line.slow.test.ts",
+  "tests/core-tests/test/memory/nodes/outage-recovery.slow.test.ts",
+  "tests/core-tests/test/memory/quorum/repair-after-restarts.slow.test.ts",
+  "tests/core-tests/test/memory/primitives/permit-fairness.slow.test.ts",
+  "tests/core-tests/test/simulation/shared-locks.test.ts",
+  "tests/core-tests/test/simulation/once.test.ts",
+  "tests/core-tests/test/simulation/counter-search.test.ts",
+  "tests/core-tests/test/simulation/determinism.test.ts",
 ];
 
 /** The last busy file starts after this share of the others, so that no run ends with a single file. */
@@ -39,9 +40,8 @@ const SPREAD_SHARE = 0.85;
  */
 export class SpreadingSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const busy = BUSY.flatMap((name) =>
-      files.filter(({ moduleId }) => moduleId.endsWith(`/${name}.test.ts`)),
-    );
+    checkBusyFilesExist();
+    const busy = BUSY.flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
     const order = await super.sort(files.filter((file) => !busy.includes(file)));
     const lastPlace = order.length * SPREAD_SHARE;
     for (const [index, file] of busy.entries()) {
@@ -50,5 +50,14 @@ export class SpreadingSequencer extends BaseSequencer {
       order.splice(index + Math.round(share * lastPlace), 0, file);
     }
     return order;
+  }
+}
+
+function checkBusyFilesExist(): void {
+  const missing = BUSY.filter((path) => !existsSync(new URL(`../${path}`, import.meta.url)));
+  if (missing.length > 0) {
+    throw new Error(
+      `Update BUSY in tests/sequencer.ts. These files do not exist: ${missing.join(", ")}`,
+    );
   }
 }

@@ -8,7 +8,7 @@ import {
   type Options,
 } from "./fake-client.ts";
 
-// options.test.ts shows that the user's values are replaced. These tests are about what replaces them.
+// options.slow.test.ts shows that the user's values are replaced. These tests are about what replaces them.
 
 const readOptions = (client: FakeClient): Options => createNode(client).own.options;
 

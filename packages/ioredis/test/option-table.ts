@@ -46,8 +46,8 @@ export const SENTINEL_OPTIONS = {
   sentinelPassword: inherited("unchecked"),
   sentinelUsername: inherited("default"),
   updateSentinels: inherited(false),
-  name: seeTest("sentinel"),
-  sentinels: seeTest("sentinel"),
+  name: seeTest("sentinel.slow"),
+  sentinels: seeTest("sentinel.slow"),
   enableTLSForSentinelMode: inherited(true),
   sentinelTLS: seeTest("adapters/tls-handshake"),
 } as const;
@@ -58,7 +58,7 @@ export const CLIENT_OPTIONS: Table<
 > = {
   // How to reach the server, and who we are there.
   host: inherited("127.0.0.1"),
-  port: seeTest("connection"),
+  port: seeTest("connection.slow"),
   path: seeTest("name"),
   tls: seeTest("adapters/every-client"),
   family: inherited(4),
@@ -126,7 +126,7 @@ export const CLUSTER_OPTIONS: Table<
   slotsRefreshInterval: inherited(60_000),
   keyPrefix: inherited("app:"),
   showFriendlyErrorStack: inherited(true),
-  redisOptions: seeTest("options"),
+  redisOptions: seeTest("options.slow"),
 
   // Where commands go, and when they are sent again.
   scaleReads: overridden("slave"),

@@ -15,7 +15,7 @@ const ofDriver = inherited;
 const seeTest = (file: string): OptionDecision => ({ seeTest: file });
 
 /** node-redis sets it by itself, for clients that the tests of pools, clusters and sentinels duplicate. */
-const INTERNAL = seeTest("options");
+const INTERNAL = seeTest("options.slow");
 
 const commandOptions = {
   asap: true,
@@ -31,7 +31,7 @@ const credentialsProvider = {
 export const CLIENT_OPTIONS: Table<redis6.RedisClientOptions, redis5.RedisClientOptions> = {
   // How to reach the server, and who we are there.
   url: seeTest("adapters/connection"),
-  socket: seeTest("options"),
+  socket: seeTest("options.slow"),
   username: seeTest("adapters/select-and-auth"),
   password: seeTest("adapters/select-and-auth"),
   credentialsProvider: inherited(credentialsProvider),
@@ -84,7 +84,7 @@ export const SOCKET_OPTIONS: Table<
   lookup: inherited(lookup),
   reconnectStrategy: overridden(false),
   socketTimeout: overridden(20_000),
-  localPort: seeTest("options"),
+  localPort: seeTest("options.slow"),
 };
 
 type PoolOptions<Redis extends { createClientPool(...args: never): unknown }> = NonNullable<
@@ -118,7 +118,7 @@ const nodeOptions = { commandOptions, commandsQueueMaxLength: 8, emitInvalidate:
 
 export const CLUSTER_OPTIONS: Table<redis6.RedisClusterOptions, redis5.RedisClusterOptions> = {
   ...COMMON_OPTIONS,
-  rootNodes: seeTest("cluster"),
+  rootNodes: seeTest("cluster.slow"),
   defaults: ofDriver(nodeOptions),
   minimizeConnections: ofDriver(true),
   useReplicas: ofDriver(true),
@@ -129,8 +129,8 @@ export const CLUSTER_OPTIONS: Table<redis6.RedisClusterOptions, redis5.RedisClus
 
 export const SENTINEL_OPTIONS: Table<redis6.RedisSentinelOptions, redis5.RedisSentinelOptions> = {
   ...COMMON_OPTIONS,
-  name: seeTest("sentinel"),
-  sentinelRootNodes: seeTest("sentinel"),
+  name: seeTest("sentinel.slow"),
+  sentinelRootNodes: seeTest("sentinel.slow"),
   nodeClientOptions: ofDriver(nodeOptions),
   sentinelClientOptions: ofDriver({ name: "app" }),
   masterPoolSize: ofDriver(3),

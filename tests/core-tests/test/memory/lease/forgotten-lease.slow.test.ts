@@ -1,0 +1,105 @@
+import type { Lease, Redlock } from "@redlatch/core";
+import { expect, it } from "vitest";
+import { collected } from "../garbage-collection.ts";
+import { createSetup, heard, type TestSetup } from "../test-setup.ts";
+
+/** In a function of its own, so that no frame keeps the lease. */
+async function forget(
+  setup: TestSetup,
+  redlock: Redlock,
+  end?: (lease: Lease) => unknown,
+): Promise<void> {
+  const lease = await setup.run(redlock.acquire("a"));
+  await end?.(lease);
+}
+
+it("a lease that was forgotten while held is reported, and expires", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const forgotten = heard(redlock, "unreleased");
+  await forget(setup, redlock);
+  await setup.clock.advance(5_000);
+  await collected(() => forgotten.length > 0);
+  expect(forgotten).toEqual([{ resources: ["a"] }]);
+  await setup.clock.advance(3_001);
+  expect(setup.keys()).toEqual([]);
+  await setup.release(await setup.run(redlock.acquire("a", { waitMs: 0 })));
+});
+
+it("a forgotten lease expires even if nobody listens", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  await forget(setup, redlock);
+  await setup.clock.advance(5_000);
+  expect(setup.keys()).toHaveLength(3);
+  await collected(() => false);
+  await setup.clock.advance(3_001);
+  expect(setup.keys()).toEqual([]);
+});
+
+it.each<[what: string, end: (lease: Lease) => unknown]>([
+  ["was released", (lease) => lease.release()],
+  ["was handed over", (lease) => lease.handOver()],
+])("a lease that %s is not reported as forgotten", async (_, end) => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock();
+  const forgotten = heard(redlock, "unreleased");
+  await forget(setup, redlock, end);
+  const other = heard(redlock, "unreleased");
+  await collected(() => false);
+  expect([...forgotten, ...other]).toEqual([]);
+  await setup.clock.advance(10_001);
+});
+
+it("an expired lease is not reported as forgotten", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const forgotten = heard(redlock, "unreleased");
+  await forget(setup, redlock);
+  await setup.clock.advance(1_000);
+  await collected(() => false);
+  expect(forgotten).toEqual([]);
+});
+
+it("nothing is kept of a lease that noticed its own expiry", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ ttlMs: 1_000 });
+  let lease: WeakRef<Lease> | undefined;
+  let isHeld: boolean | undefined;
+  await forget(setup, redlock, (held) => {
+    lease = new WeakRef(held);
+    setup.clock.jumpWall(1_000);
+    isHeld = held.isHeld();
+  });
+  expect(isHeld).toBe(false);
+  await setup.clock.advance(10_000);
+  // Looking at the reference would keep the lease for this turn.
+  await collected(() => false);
+  expect(lease?.deref()).toBeUndefined();
+});
+
+it("a lease that is still in use, by its signal or itself, is not reported as forgotten", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ autoExtend: true });
+  const forgotten = heard(redlock, "unreleased");
+  const lease = await setup.run(redlock.acquire("a"));
+  await setup.clock.advance(20_000);
+  await collected(() => false);
+  expect(forgotten).toEqual([]);
+  expect(lease.isHeld()).toBe(true);
+  await setup.release(lease);
+});
+
+it("a lease is not reported as forgotten while the work of using runs, even if the work ignores it", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const forgotten = heard(redlock, "unreleased");
+  const work = setup.watch(
+    redlock.using("a", () => new Promise<void>((end) => void setup.clock.after(20_000, end))),
+  );
+  await setup.clock.advance(5_000);
+  await collected(() => forgotten.length > 0);
+  expect(forgotten).toEqual([]);
+  await setup.clock.advance(15_000);
+  expect(work.state).toBe("resolved");
+});

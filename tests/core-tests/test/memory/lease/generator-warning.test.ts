@@ -1,0 +1,116 @@
+import { Readable } from "node:stream";
+import { runInNewContext } from "node:vm";
+import { CounterElection, Election, once, ReadWriteLock, Redlock, Semaphore } from "@redlatch/core";
+import { reentrant } from "@redlatch/reentrant";
+import { memoryNode } from "@redlatch/testing";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createLock, KINDS } from "../deployment.ts";
+
+const WARNING = [expect.stringMatching(/"a" has returned a generator.* inside the work/)];
+
+let redlock: Redlock;
+const warn = vi.spyOn(console, "warn");
+
+beforeEach(() => {
+  // A Redlock with a virtual clock prints nothing.
+  vi.useFakeTimers();
+  warn.mockReset().mockImplementation(() => {});
+  redlock = new Redlock([memoryNode()]);
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+function* rows() {
+  yield 1;
+}
+
+async function* asyncRows() {
+  yield 1;
+}
+
+function refuse(): never {
+  throw new Error("no such property");
+}
+
+it.each<[string, () => Generator | AsyncGenerator | Promise<AsyncGenerator>]>([
+  ["is a generator function", rows],
+  ["is an async generator function", asyncRows],
+  ["returns a generator", () => rows()],
+  ["resolves with a generator", async () => asyncRows()],
+  ["returns a generator of another realm", () => runInNewContext("(function* () { yield 1 })()")],
+])("work that %s causes a warning, and its caller gets the unread generator", async (_, work) => {
+  const generator = await redlock.using<Generator | AsyncGenerator>("a", work);
+  expect(warn.mock.calls).toEqual([WARNING]);
+  expect(await generator.next()).toEqual({ value: 1, done: false });
+});
+
+it.each<[string, () => Promise<unknown>]>([
+  ["a Redlock", () => redlock.using("a", rows)],
+  ["a semaphore", () => new Semaphore(redlock, "a", 2).using(rows)],
+  ["a read lock", () => new ReadWriteLock(redlock, "a").read.using(rows)],
+  ["a write lock", () => new ReadWriteLock(redlock, "a").write.using(rows)],
+  ["reentrant", () => reentrant(redlock).using("a", rows)],
+])("using of %s warns of generators once", async (_, call) => {
+  await call();
+  await call();
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/"a.*" has returned a generator/)]]);
+});
+
+it.each(KINDS)("tryUsing of a %s warns of a generator", async (kind) => {
+  await createLock(kind, redlock).tryUsing(asyncRows);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/"a.*" has returned a generator/)]]);
+});
+
+it("a nested call warns of a generator, which would run beside other nested calls", async () => {
+  const locks = reentrant(redlock);
+  await locks.using(["a", "b"], async () => [...(await locks.using("a", rows))]);
+  expect(warn.mock.calls).toEqual([WARNING]);
+});
+
+it("once says that the value which it cannot store is a generator", async () => {
+  const result = once<unknown>(redlock, "a", { keepMs: 1_000 }, asyncRows);
+  await expect(result).rejects.toMatchObject({ code: "RESULT_NOT_STORED" });
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining("has returned a generator")],
+    [expect.stringContaining("cannot be stored")],
+  ]);
+});
+
+it.each([
+  ["an Election", () => new Election(redlock, "a")],
+  ["a CounterElection", () => new CounterElection(memoryNode(), "a")],
+])("%s warns once if the leader's work is a generator", async (_, create) => {
+  const election = create();
+  for (const work of [asyncRows, rows])
+    await Promise.all([election.run(work, { once: true }), vi.advanceTimersByTimeAsync(120_000)]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/leader's work .* a generator/)]]);
+});
+
+it.each<[string, () => unknown]>([
+  ["undefined", () => undefined],
+  ["null", () => null],
+  ["a string", () => "Generator"],
+  ["an array", () => [...rows()]],
+  ["an array's iterator", () => [1].values()],
+  ["an iterator with a generator's methods", () => ({ next() {}, return() {}, throw() {} })],
+  ["an iterable", () => ({ [Symbol.iterator]: rows })],
+  ["a web stream", () => new ReadableStream()],
+  ["a Node.js stream", () => Readable.from([1])],
+  ["a response", () => new Response("text")],
+  ["an object without a prototype", () => Object.create(null)],
+  [
+    "an object whose getter throws",
+    () => Object.defineProperty({}, Symbol.toStringTag, { get: refuse }),
+  ],
+  [
+    "a Proxy that throws",
+    () => new Proxy({}, { get: (_, key) => (key === "then" ? undefined : refuse()) }),
+  ],
+])("using returns %s without a warning", async (_, create) => {
+  const value = create();
+  const result = await redlock.using("a", () => value);
+  expect(result === value).toBe(true);
+  expect(warn).not.toHaveBeenCalled();
+});
