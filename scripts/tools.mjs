@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { output } from "./command.mjs";
+import { Failure, output } from "./command.mjs";
 import { inRepository, readJson } from "./repository.mjs";
 
 /**
@@ -10,6 +10,9 @@ import { inRepository, readJson } from "./repository.mjs";
  * Another pnpm on PATH is not used, because it may be corepack's, which downloads its own copy.
  */
 export function environmentWithTools() {
+  if (process.platform === "win32") {
+    throw new Failure("This command does not work on Windows itself, so run it in WSL.");
+  }
   const environment = { ...process.env, DO_NOT_TRACK: "1", TURBO_TELEMETRY_DISABLED: "1" };
   // In production mode pnpm would not install the tools for builds and tests.
   delete environment.NODE_ENV;

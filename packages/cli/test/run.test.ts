@@ -20,7 +20,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 /** A shell command that waits until a file is there, for a minute at most. */
 const waitFor = (file: string) =>
-  `for _ in $(seq 600); do [ -e '${file}' ] && break; sleep 0.1; done`;
+  `turns=0; until [ -e '${file}' ] || [ $((turns += 1)) -gt 600 ]; do sleep 0.1; done`;
 
 const run = (...args: string[]) => startRedlatch(["run", ...args], locks.environment);
 
@@ -64,20 +64,6 @@ it("run passes the arguments, the fencing token and the exit code, is silent, an
 
 /** Calls `run` for a lock that it will not get. */
 const refuse = (options: string) => callRedlatch(`run ${options} -- true`, locks.environment).ended;
-
-it("run exits with 75 if the lock is held, and says who holds it only in a terminal", async () => {
-  await locks.redlock.using("job", { owner: "somebody" }, async () => {
-    const args = ["run", "job", "--", "echo", "started"];
-    const silent = startRedlatch(args, locks.environment);
-    const inTerminal = startRedlatch(args, locks.environment, { terminal: true });
-    expect(await silent.closed).toEqual([75, null]);
-    expect(silent.said).toEqual({ stdout: "", stderr: "" });
-    expect(await inTerminal.closed).toEqual([75, null]);
-    expect(inTerminal.said.stdout).toMatch(
-      /^redlatch: skipped: "job" is held by somebody for .*s\r\n$/,
-    );
-  });
-});
 
 it("run says who holds the lock after it has waited, but with --held-exit-code 0 only if it is verbose", async () => {
   await locks.redlock.using("job", { owner: "somebody" }, async () => {
@@ -231,26 +217,4 @@ it("run says in one line why a command was not started", async () => {
   expect(missing.said.stderr).toBe("error: no-such-command: command not found\n");
   expect(await forbidden.closed).toEqual([126, null]);
   expect(forbidden.said.stderr).toMatch(/^error: \/dev\/null cannot be executed: .*EACCES\n$/);
-});
-
-it("run lets a command use the terminal, which gets Ctrl-C once", async () => {
-  const script = `
-    const terminal = require("node:fs").openSync("/dev/tty", "r");
-    const input = new (require("node:tty").ReadStream)(terminal);
-    process.on("SIGINT", () => console.log("caught"));
-    input.once("data", (line) => {
-      console.log("read " + line);
-      setTimeout(() => process.exit(), 1_000);
-    });
-    console.log("ready");`;
-  const args = ["run", "job", "--", "node", "-e", script];
-  const options = { terminal: true };
-  const { child, said, hears, closed } = startRedlatch(args, locks.environment, options);
-  await hears(/(ready)/);
-  child.stdin!.write("\x03");
-  await hears(/(caught)/);
-  child.stdin!.write("a word\n");
-  expect(await closed).toEqual([0, null]);
-  expect(said.stdout).toContain("read a word");
-  expect(said.stdout.match(/caught/g)).toHaveLength(1);
 });

@@ -8,7 +8,8 @@ import { copyRepository } from "./repository.ts";
 export async function createHomeWithClone(): Promise<{ home: string; clone: string }> {
   const home = mkdtempSync(join(tmpdir(), "redlatch-demo-"));
   onTestFinished(() => rmSync(home, { recursive: true, force: true }));
-  const clone = join(home, "redlatch");
+  // A browser gives this name to a second download. Some tools read its parentheses as a pattern.
+  const clone = join(home, "redlatch-main (1)");
   await copyRepository(clone);
   return { home, clone };
 }
