@@ -3,10 +3,8 @@ const START_PAGE = "apps/site/start-page.md";
 
 /** Markdown files that are not pages of the site: they are for readers of the repository or of npm. */
 export const excludedFiles: readonly string[] = [
-  "**/CHANGELOG.md",
   "apps/playground/README.md",
   "benchmarks/results/**",
-  "docs/README.md",
   "packages/**",
 ];
 
@@ -17,6 +15,7 @@ export const excludedFiles: readonly string[] = [
 export function pageOf(file: string): string {
   if (file === START_PAGE) return "index.md";
   if (file === "README.md") return "getting-started.md";
+  if (file === "docs/README.md") return "manual.md";
   return file
     .replace(/^docs\//, "")
     .replace(/README\.md$/, "index.md")

@@ -42,7 +42,7 @@ it("the sidebar lists every page of docs, except for the decisions", () => {
   const [sidebar = ""] = readPage("reference/api.html").split("<main");
   const linked = new Set(attributesOf(sidebar, "href").map(fileAt));
   const docs = readdirSync(new URL("../../../docs", import.meta.url), { recursive: true });
-  const documents = docs.map(String).filter((file) => file.endsWith(".md") && file !== "README.md");
+  const documents = docs.map(String).filter((file) => file.endsWith(".md"));
   expect(documents).toContain("guides/fencing.md");
   const isMissing = (file: string) => !linked.has(pageOf(`docs/${file}`).replace(/md$/, "html"));
   const decisions = documents.filter((file) => /^why\/decisions\/(?!README)/.test(file));
