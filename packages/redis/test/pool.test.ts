@@ -192,7 +192,7 @@ it.each(drivers)(
   async (driver) => {
     await using pool = await startServers(5);
     const [ours, theirs] = [pool.servers.slice(0, 3), pool.servers.slice(2)];
-    // As version 224e1bb stores it.
+    // As the release added-semaphores stores it.
     for (const server of ours)
       await server.command("SET", "node-list:lock:", "node-redis-1\nnode-redis-2\nnode-redis-3");
     const acquire = async (servers: typeof ours) => {

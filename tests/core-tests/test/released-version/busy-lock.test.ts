@@ -26,8 +26,8 @@ const KINDS: Record<string, (core: Core, redlock: current.Redlock, work: Work) =
   "a semaphore": (core, redlock, work) => new core.Semaphore(redlock, "api", 1).using(work),
 };
 
-// 224e1bb has no line, and b09746d has other names for some lines.
-describe.each(withNewest("224e1bb", "b09746d"))("beside %s", (release) => {
+// The release added-semaphores has no line, and added-once has other names for some lines.
+describe.each(withNewest("added-semaphores", "added-once"))("beside %s", (release) => {
   it.each(Object.entries(KINDS))(
     "no call of either version times out for %s at 70 percent load",
     async (_, using) => {
@@ -56,7 +56,7 @@ describe.each(withNewest("224e1bb", "b09746d"))("beside %s", (release) => {
   );
 });
 
-describe.each(withNewest("260c9c4e"))("beside %s", (release) => {
+describe.each(withNewest("renamed-lines"))("beside %s", (release) => {
   // Versions that name a line differently stand in two lines, and the pollers of one of them starve.
   it.each(["", "app:", "{app}:"])(
     "lines and channels keep their names with the client's prefix %j",
@@ -109,7 +109,7 @@ describe.each(withNewest("260c9c4e"))("beside %s", (release) => {
   );
 });
 
-it.each(bothOrders(withNewest("103adcdd")))(
+it.each(bothOrders(withNewest("added-weights")))(
   "a heavy waiter of %s is not overtaken by a light one of %s, although permits are free",
   async (first, second) => {
     const [heavy, light] = [await load(first), await load(second)];

@@ -48,7 +48,7 @@ it.each([NEWEST])("every command and flag of %s still exists", async (release) =
   }
 });
 
-describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (first, second) => {
   it("`run` excludes the other version, which sees the holder and gets a larger fencing token", async () => {
     const holder = launch(
       first,
@@ -126,7 +126,7 @@ it.each(bothOrders([NEWEST]))(
   },
 );
 
-it.each(bothOrders(withNewest("b09746d")))(
+it.each(bothOrders(withNewest("added-once")))(
   "the lines of waiters of %s do not appear as locks in `list` of %s",
   async (first, second) => {
     const [holder, waiter] = [start(first), start(first)];

@@ -10,7 +10,7 @@ const builds = useBuilds();
 /** Enough attempts for a release to reach all servers. */
 const ATTEMPTS = 50;
 
-describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (first, second) => {
   let one: Participant<DropInCommands>;
   let two: Participant<DropInCommands>;
   beforeAll(async () => {

@@ -12,7 +12,7 @@ const connecting = {
   message: expect.stringContaining("(if connecting is slow, raise nodeTimeoutMs)"),
 };
 
-it.each(bothOrders(withNewest("4f270e2e")))(
+it.each(bothOrders(withNewest("moved-tombstones")))(
   "the core of %s understands the errors of the adapters of %s",
   async (core, adapters) => {
     const pool = await startServers(1);

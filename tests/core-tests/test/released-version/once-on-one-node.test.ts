@@ -23,18 +23,16 @@ async function start(deployment: Deployment, version: Version) {
   };
 }
 
-// If 103adcdd fills the key, it leaves no tombstone for a current runner.
+// If the release added-weights fills the key, it leaves no tombstone for a current runner.
 it.each<[Version, Version, Version]>([
-  ["current", "103adcdd", "current"],
-  ["103adcdd", "current", "current"],
-  ["103adcdd", "current", "103adcdd"],
-  ["current", "current", "260c9c4e"],
+  ["current", "added-weights", "current"],
+  ["added-weights", "current", "current"],
+  ["added-weights", "current", "added-weights"],
+  ["current", "current", "renamed-lines"],
   // The filler moves the tombstone, and the runner finds it under its new key.
-  ...bothOrders(withNewest("4f270e2e")).map(([runs, fills]): [Version, Version, Version] => [
-    runs,
-    fills,
-    fills,
-  ]),
+  ...bothOrders(withNewest("moved-tombstones")).map(
+    ([runs, fills]): [Version, Version, Version] => [runs, fills, fills],
+  ),
 ])(
   "on one node, late work of %s is not stored after %s has forgotten its key and %s has filled it",
   async (runs, forgets, fills) => {
@@ -55,7 +53,7 @@ it.each<[Version, Version, Version]>([
   },
 );
 
-it.each(bothOrders(withNewest("4f270e2e")))(
+it.each(bothOrders(withNewest("moved-tombstones")))(
   "on one node, a tombstone of %s keeps its token and its day under the key to which %s moves it",
   async (forgets, fills) => {
     const deployment = new Deployment(1);

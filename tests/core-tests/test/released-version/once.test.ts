@@ -22,7 +22,7 @@ async function untilAllHave(record: RegExp): Promise<void> {
   for (const index of servers().keys()) await expect.poll(() => readRecord(index)).toMatch(record);
 }
 
-describe.each(bothOrders(withNewest("b09746d")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-once")))("first %s, then %s", (first, second) => {
   it("the results of a process that has ended are read by the other version", async () => {
     const [runner, reader] = [start(first), start(second)];
     const values = [{ text: "a line\nand 🔒", list: [1.5, null] }, "", 0, false, null];

@@ -47,8 +47,8 @@ const addresses = () =>
     .sort()
     .join("\n");
 
-it("the placeholders of 224e1bb become addresses, and both versions go on excluding each other", async () => {
-  expect(await start("224e1bb", OURS).tryAcquire("old")).toBe(true);
+it("the placeholders of the release added-semaphores become addresses, and both versions go on excluding each other", async () => {
+  expect(await start("added-semaphores", OURS).tryAcquire("old")).toBe(true);
   await expectList(OURS, PLACEHOLDERS);
   await expect(start("current", THEIRS).tryAcquire("old")).rejects.toThrow("other clients use");
 
@@ -56,14 +56,14 @@ it("the placeholders of 224e1bb become addresses, and both versions go on exclud
   expect([await current.tryAcquire("old"), await current.tryAcquire("new")]).toEqual([false, true]);
   await expectList(OURS, addresses());
 
-  const old = start("224e1bb", OURS);
+  const old = start("added-semaphores", OURS);
   expect([await old.tryAcquire("new"), await old.tryAcquire("free")]).toEqual([false, true]);
   await expectList(OURS, addresses());
 });
 
-it("of two lists that 224e1bb took for the same, the second to be upgraded is refused", async () => {
+it("of two lists that the release added-semaphores took for the same, the second to be upgraded is refused", async () => {
   for (const indexes of [OURS, THEIRS]) {
-    expect(await start("224e1bb", indexes).tryAcquire("held twice")).toBe(true);
+    expect(await start("added-semaphores", indexes).tryAcquire("held twice")).toBe(true);
     await expectList(indexes, PLACEHOLDERS);
   }
   expect(await start("current", OURS).tryAcquire("new")).toBe(true);

@@ -31,7 +31,7 @@ it.each(RELEASES)("a program with locks gets the same results as with %s", async
   expect(await runCurrent("calls")).toMatchObject(released);
 });
 
-it.each(withNewest("224e1bb"))(
+it.each(withNewest("added-semaphores"))(
   "a program with semaphores and read-write locks gets the same results as with %s",
   async (release) => {
     const released = await run(release, "shared-lock-calls");
@@ -40,7 +40,7 @@ it.each(withNewest("224e1bb"))(
   },
 );
 
-it.each(withNewest("b09746d"))(
+it.each(withNewest("added-once"))(
   "a program with `once` gets the same results as with %s",
   async (release) => {
     const released = await run(release, "once-calls");
@@ -49,7 +49,7 @@ it.each(withNewest("b09746d"))(
   },
 );
 
-it.each(withNewest("b09746d"))(
+it.each(withNewest("added-once"))(
   "a program with nested locks, waiters and a draining shutdown gets the same results as with %s",
   async (release) => {
     const released = await run(release, "waiting-calls");
@@ -58,7 +58,7 @@ it.each(withNewest("b09746d"))(
   },
 );
 
-it.each(withNewest("103adcdd"))(
+it.each(withNewest("added-weights"))(
   "a program with weights, its own driver and the event `notStored` gets the same results as with %s",
   async (release) => {
     const released = await run(release, "weight-calls");
@@ -71,7 +71,7 @@ it.each(withNewest("103adcdd"))(
   },
 );
 
-it.each(withNewest("4f270e2e"))(
+it.each(withNewest("moved-tombstones"))(
   "a driver with a key prefix sees the same keys and acquisitions as with %s",
   async (release) => {
     const released = await run(release, "driver-calls");
@@ -85,7 +85,7 @@ it.each(withNewest("4f270e2e"))(
   },
 );
 
-it.each(withNewest("56a3c34"))(
+it.each(withNewest("added-locks"))(
   "each adapter names its node and its keys as in %s",
   async (release) => {
     const server = servers()[0]!;

@@ -24,7 +24,7 @@ describe.each(bothOrders(RELEASES))("first %s, then %s", (first, second) => {
 });
 
 // The releases between these two store the same locks, fences, markers, terms and handles.
-describe.each(bothOrders(withNewest("56a3c34")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-locks")))("first %s, then %s", (first, second) => {
   const startBoth = (options?: object) => [start(first, options), start(second, options)] as const;
 
   it("the locks of a dead process stay taken, name their owner and can be released by force", async () => {
@@ -105,7 +105,7 @@ describe.each(bothOrders(withNewest("56a3c34")))("first %s, then %s", (first, se
   });
 });
 
-describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (first, second) => {
   it("a stored node list admits clients with the same nodes, and refuses others", async () => {
     const options = { onNodeListMismatch: "refuse", waitMs: 0 } as const;
     await start(first, options).ask("acquire", "invoice");

@@ -4,7 +4,7 @@ import { bothOrders, withNewest } from "./releases.ts";
 
 const { servers, start, untilSubscribed } = useDeployment();
 
-describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (first, second) => {
   const startBoth = (options?: object) =>
     [
       start(first, { owner: "one", ...options }),
@@ -89,7 +89,7 @@ describe.each(bothOrders(withNewest("224e1bb")))("first %s, then %s", (first, se
   });
 });
 
-it.each(withNewest("56a3c34", "224e1bb", "b09746d"))(
+it.each(withNewest("added-locks", "added-semaphores", "added-once"))(
   "an ordinary lock of %s excludes readers and writers, and they exclude it",
   async (release) => {
     const [old, current] = [start(release), start("current")];
@@ -103,7 +103,7 @@ it.each(withNewest("56a3c34", "224e1bb", "b09746d"))(
   },
 );
 
-describe.each(bothOrders(withNewest("b09746d")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-once")))("first %s, then %s", (first, second) => {
   it("a waiter gets locks and permits that the tasks of another process keep busy", async () => {
     const [busy, waiter] = [start(first), start(second, { waitMs: 60_000 })];
     for (const [name, kind] of [
@@ -138,7 +138,7 @@ describe.each(bothOrders(withNewest("b09746d")))("first %s, then %s", (first, se
   });
 });
 
-describe.each(bothOrders(withNewest("103adcdd")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("added-weights")))("first %s, then %s", (first, second) => {
   it("the other version sees a heavy waiter, is excluded by it, and takes its lease over", async () => {
     const [heavy, light] = [start(first, { waitMs: 60_000 }), start(second)];
     await light.ask("acquire", "api", "permit");
@@ -154,8 +154,8 @@ describe.each(bothOrders(withNewest("103adcdd")))("first %s, then %s", (first, s
   });
 });
 
-// 260c9c4e stands in the same line, but knows no weights.
-describe.each(withNewest("260c9c4e"))("weights and changed limits beside %s", (release) => {
+// The release renamed-lines stands in the same line, but knows no weights.
+describe.each(withNewest("renamed-lines"))("weights and changed limits beside %s", (release) => {
   it("a heavy call gets its turn among busy tasks of that version, which can take its lease over", async () => {
     const [old, current] = [start(release), start("current", { waitMs: 60_000 })];
     const turns = old.ask("takeTurns", "api", "permit", 4);

@@ -2,7 +2,11 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import * as currentCore from "@redlatch/core";
-import { extractRelease, releasesSince } from "../../test/released-version/releases.ts";
+import {
+  extractRelease,
+  matchesRelease,
+  releasesSince,
+} from "../../test/released-version/releases.ts";
 import { type Figures, measure } from "./measure.ts";
 import { BUSY_LOCKS } from "./rows/busy-locks.ts";
 import { FAULTS } from "./rows/faults.ts";
@@ -29,7 +33,7 @@ const WORKLOADS = [
 ].flat();
 
 /** Earlier ones lack `once`. */
-const RELEASES = releasesSince("b09746d");
+const RELEASES = releasesSince("added-once");
 
 const RECORD = new URL("workload-table.md", import.meta.url);
 
@@ -46,7 +50,8 @@ With another seed or a release, it only shows the differences.
 
   --only TEXT      measures only the rows whose name contains TEXT
   --seed N         varies delays and jitter, which shows how much of a difference is chance
-  --release NAME   measures a release instead of this checkout: ${RELEASES.join(" or ")}
+  --release NAME   measures a release instead of this checkout. Takes its commit, or its name:
+                   ${RELEASES.join(", ")}
   --write          records all rows anew. It takes no other option`;
 
 const OPTIONS = {
@@ -90,10 +95,11 @@ export async function main(args: string[]): Promise<number> {
 function readOptions(args: string[]) {
   try {
     const { values } = parseArgs({ args, options: OPTIONS });
-    const release = RELEASES.find((name) => name === values.release);
+    const release = RELEASES.find((name) => matchesRelease(values.release ?? "", name));
+    const isUnknownRelease = values.release !== undefined && release === undefined;
     const seed = Number(values.seed);
     const isValid =
-      release === values.release && Number.isInteger(seed) && (!values.write || args.length === 1);
+      !isUnknownRelease && Number.isInteger(seed) && (!values.write || args.length === 1);
     return isValid ? { ...values, release, seed } : undefined;
   } catch {
     return undefined;
