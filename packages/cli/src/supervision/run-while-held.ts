@@ -98,11 +98,16 @@ async function supervise(
       ),
     );
   const exitCode = await command.ended;
-  // The watchdog may have ended it while this process stood still. Reading the clocks reports that loss.
-  lock.isHeld();
+  // The watchdog may have ended it while this process stood still.
+  reportLossIfExpired(lock);
   clearTimeout(timer);
   endWatch();
   removeListener();
   if (failure) throw failure;
   return exitCode;
+}
+
+/** `isHeld` reads the clocks, and emits `lost` if the deadline has passed. */
+function reportLossIfExpired(lock: HeldLock): void {
+  lock.isHeld();
 }

@@ -104,7 +104,7 @@ export const ACQUIRING: readonly Mutation[] = [
     // Nodes that waited for an undo and were therefore not asked in time do not count as failed.
     name: "waiting for nodes that are behind an undo",
     violates: ["agreement"],
-    where: "Claim.acquire",
+    where: "Claim.#setKeys",
     anchor: "requestVote(node, this.$asked.read(node, this, 0), $options, $onVote);",
     replacement: '$onVote({ node: node.name, outcome: "failed", cause: new Error("not asked") });',
   },

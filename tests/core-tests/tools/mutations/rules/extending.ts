@@ -137,7 +137,7 @@ export const EXTENDING: readonly Mutation[] = [
     // A lease has only one round of extension at a time.
     name: "one extension at a time",
     violates: ["renewal"],
-    where: "Extender.#queue",
+    where: "Extender.#runAfter",
     anchor: "if ($waits) await $previous;",
     replacement: "",
   },
