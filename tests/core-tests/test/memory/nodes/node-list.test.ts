@@ -363,7 +363,7 @@ it("in workerd a call does not wait for the comparison of another call", async (
   expect(setup.clock.now).toBe(1);
 });
 
-/** What version 224e1bb stores for any three pools or sentinels of node-redis. */
+/** What the release added-semaphores stores for any three pools or sentinels of node-redis. */
 const PLACEHOLDERS = "node-redis-1\nnode-redis-2\nnode-redis-3";
 
 it.each([
