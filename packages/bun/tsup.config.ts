@@ -1,11 +1,4 @@
 import { defineConfig } from "tsup";
+import { base } from "../../tsup.base.ts";
 
-export default defineConfig({
-  entry: ["src/index.ts"],
-  format: ["esm", "cjs"],
-  target: "es2022",
-  // `pnpm check` checks the types. Writing them needs only the smallest library.
-  dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
-  clean: true,
-  sourcemap: true,
-});
+export default defineConfig({ ...base, entry: ["src/index.ts"] });

@@ -1,11 +1,9 @@
 import { defineConfig } from "tsup";
+import { base } from "../../tsup.base.ts";
 
 export default defineConfig({
+  ...base,
   entry: ["src/main.ts"],
   format: ["esm"],
-  target: "es2022",
-  // The published core does not export this module.
-  noExternal: ["@redlatch/core/internal"],
-  clean: true,
-  sourcemap: true,
+  dts: false,
 });

@@ -1,13 +1,12 @@
 import { defineConfig } from "tsup";
+import { base } from "../../tsup.base.ts";
 
 export default defineConfig({
+  ...base,
   entry: ["src/index.ts"],
   // One format, so that `import` and `require` give the same classes.
   format: ["cjs"],
-  target: "es2022",
-  // `pnpm check` checks the types. Writing them needs only the smallest library.
-  dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
-  clean: true,
   // Deno needs the prefix `node:`.
   removeNodeProtocol: false,
+  sourcemap: false,
 });

@@ -1,13 +1,12 @@
 import { defineConfig } from "tsup";
+import { base } from "../../tsup.base.ts";
 
 export default defineConfig({
+  ...base,
   entry: ["src/index.ts"],
   format: ["cjs"],
-  target: "es2022",
-  // `pnpm check` checks the types. Writing them needs only the smallest library.
-  dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
   // Lets `module.exports` be the class, in the code and in the types.
   footer: { js: "module.exports = module.exports.default;" },
   cjsInterop: true,
-  clean: true,
+  sourcemap: false,
 });

@@ -1,15 +1,11 @@
 import { defineConfig } from "tsup";
+import { base } from "../../tsup.base.ts";
 
 export default defineConfig({
+  ...base,
   entry: {
     index: "src/index.ts",
     conformance: "src/conformance.ts",
     simulator: "src/simulator/index.ts",
   },
-  format: ["esm", "cjs"],
-  target: "es2022",
-  // `pnpm check` checks the types. Writing them needs only the smallest library.
-  dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
-  clean: true,
-  sourcemap: true,
 });
