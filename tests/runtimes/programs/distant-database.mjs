@@ -1,5 +1,5 @@
-import { Redlock } from "@redlatch/core";
 import { connect } from "driver";
+import { Redlock } from "redlatch";
 
 let redlock;
 const failedNodes = [];

@@ -1,6 +1,6 @@
-import { Redlock } from "@redlatch/core";
-import { reentrant } from "@redlatch/reentrant";
-import { memoryNode } from "@redlatch/testing";
+import { Redlock } from "redlatch";
+import { reentrant } from "redlatch/reentrant";
+import { memoryNode } from "redlatch/testing";
 
 const pause = () => new Promise((resolve) => setTimeout(resolve, 5));
 

@@ -1,4 +1,4 @@
-import { conformanceCases, lockScenarios, silenceCases } from "@redlatch/testing/conformance";
+import { conformanceCases, lockScenarios, silenceCases } from "redlatch/testing/conformance";
 
 /** Scenarios mostly wait. But if all of them ran at once, they would delay each other. */
 const AT_ONCE = 6;

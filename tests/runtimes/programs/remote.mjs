@@ -1,7 +1,7 @@
 import process from "node:process";
 import { createInterface } from "node:readline";
 import { inspect } from "node:util";
-import { Redlock } from "@redlatch/core";
+import { Redlock } from "redlatch";
 
 // `remote.mjs <driver>` runs the calls of src/remote.ts: one line of JSON for each call, and one for each answer.
 // It never calls process.exit(), so a connection that stays open keeps it alive.

@@ -5,7 +5,7 @@ import { consumer } from "./folders.ts";
 
 /** How a user's program is compiled. */
 export interface Compilation {
-  readonly resolution: "node16" | "nodenext" | "bundler";
+  readonly resolution: "node16" | "bundler";
   readonly extension: "ts" | "mts" | "cts";
   readonly lib: readonly string[];
   readonly types: readonly string[];
@@ -17,11 +17,10 @@ const { ModuleKind, ModuleResolutionKind } = ts;
 
 const MODULES = {
   node16: { module: ModuleKind.Node16, moduleResolution: ModuleResolutionKind.Node16 },
-  nodenext: { module: ModuleKind.NodeNext, moduleResolution: ModuleResolutionKind.NodeNext },
   bundler: { module: ModuleKind.ESNext, moduleResolution: ModuleResolutionKind.Bundler },
 } as const;
 
-/** Compiles a program from the folder `modules` of the test project, with the given file extension. */
+/** Compiles a program of the test project, such as `modules/core`, with the given file extension. */
 export function compile(name: string, how: Compilation): { faults: string[]; program: ts.Program } {
   const options: ts.CompilerOptions = {
     ...MODULES[how.resolution],
@@ -36,8 +35,8 @@ export function compile(name: string, how: Compilation): { faults: string[]; pro
     skipDefaultLibCheck: true,
     noEmit: true,
   };
-  const path = join(consumer, "modules", `${name}.${how.extension}`);
-  const text = readFileSync(join(consumer, "modules", `${name}.ts`), "utf8");
+  const path = join(consumer, `${name}.${how.extension}`);
+  const text = readFileSync(join(consumer, `${name}.ts`), "utf8");
   const host = ts.createCompilerHost(options);
   const { fileExists, readFile } = host;
   const program = ts.createProgram([path], options, {

@@ -10,7 +10,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, extname, join } from "node:path";
 import { consumer, here, repository } from "./folders.ts";
 import { writeOwnDrivers } from "./own-drivers.ts";
 
@@ -21,33 +21,54 @@ interface Manifest {
   readonly devDependencies?: Record<string, string>;
 }
 
+const modules = join(consumer, "node_modules");
+
 /**
  * Vitest's global setup. Builds and packs the packages, and unpacks them into a test project, where the programs find
- * them as a user's programs do.
+ * them as a user's programs do. The programs import `redlatch`, and their copies in `scoped` import `@redlatch/*`.
  */
 export default function installConsumer(): void {
   rmSync(consumer, { recursive: true, force: true });
-  const modules = join(consumer, "node_modules");
   mkdirSync(modules, { recursive: true });
-  const packages = ourPackages();
-  const only = packages.flatMap(({ name }) => ["--filter", name]);
-  run(join(repository, "node_modules/.bin/turbo"), ["run", "build", ...only, ...QUIET]);
-  run("pnpm", [...only, "pack", "--pack-destination", consumer]);
-  for (const archive of readdirSync(consumer).filter((name) => name.endsWith(".tgz"))) {
-    const name = archive.replace(/^redlatch-(.*)-\d+\.\d+\.\d+.*\.tgz$/, "$1");
-    const target = join(modules, "@redlatch", name);
-    mkdirSync(target, { recursive: true });
-    run("tar", ["-xzf", join(consumer, archive), "--strip-components=1", "-C", target]);
-    const { dependencies = {} } = readManifest(target);
-    linkAll(Object.keys(dependencies), join(repository, "packages", name), modules);
-  }
-  linkAll(DRIVERS, here, modules);
-  cpSync(join(here, "programs"), consumer, { recursive: true });
+  installPackages();
+  linkAll(DRIVERS, here);
   writeFileSync(
     join(consumer, "package.json"),
     JSON.stringify({ name: "consumer", type: "module" }),
   );
-  writeOwnDrivers(join(consumer, "own-driver"));
+  const scoped = join(consumer, "scoped");
+  for (const folder of [consumer, scoped]) {
+    cpSync(join(here, "programs"), folder, { recursive: true });
+    writeOwnDrivers(join(folder, "own-driver"));
+  }
+  scopeImports(scoped);
+}
+
+function installPackages(): void {
+  const only = listScopedPackages().flatMap(({ name }) => ["--filter", name]);
+  run(join(repository, "node_modules/.bin/turbo"), ["run", "build", ...only, ...QUIET]);
+  // Packing builds `redlatch` if it is stale. Other global setups do so too, but vitest runs one at a time.
+  run("pnpm", ["--filter", "redlatch", ...only, "pack", "--pack-destination", consumer]);
+  for (const archive of readdirSync(consumer).filter((name) => name.endsWith(".tgz"))) {
+    const name = archive.replace(/-\d+\.\d+\.\d+.*$/, "").replace("redlatch-", "@redlatch/");
+    const target = join(modules, name);
+    mkdirSync(target, { recursive: true });
+    run("tar", ["-xzf", join(consumer, archive), "--strip-components=1", "-C", target]);
+    const { dependencies = {} } = readManifest(target);
+    const source = name === "redlatch" ? repository : join(here, "node_modules", name);
+    linkAll(Object.keys(dependencies), source);
+  }
+}
+
+/** Makes the programs in a folder import the scoped packages instead of `redlatch`. */
+function scopeImports(folder: string): void {
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" });
+  for (const file of paths.filter((path) => extname(path) !== "")) {
+    const code = readFileSync(join(folder, file), "utf8")
+      .replaceAll('"redlatch"', '"@redlatch/core"')
+      .replaceAll('"redlatch/', '"@redlatch/');
+    writeFileSync(join(folder, file), code);
+  }
 }
 
 const QUIET = ["--output-logs=errors-only", "--no-update-notifier"];
@@ -55,8 +76,8 @@ const QUIET = ["--output-logs=errors-only", "--no-update-notifier"];
 /** Packages that users install in addition to ours. */
 const DRIVERS = ["@types/bun", "@upstash/redis", "@valkey/valkey-glide", "ioredis", "redis"];
 
-/** Lists the published packages that are tested: the dependencies of this package. */
-function ourPackages(): Manifest[] {
+/** Lists the scoped packages that are tested: the dependencies of this package. */
+function listScopedPackages(): Manifest[] {
   const names = Object.keys(readManifest(here).devDependencies ?? {});
   return names
     .filter((name) => name.startsWith("@redlatch/"))
@@ -69,7 +90,7 @@ function readManifest(folder: string): Manifest {
 }
 
 /** Links other packages as they are installed for `from`. */
-function linkAll(names: readonly string[], from: string, modules: string): void {
+function linkAll(names: readonly string[], from: string): void {
   for (const name of names.filter((name) => !name.startsWith("@redlatch/"))) {
     const link = join(modules, name);
     if (existsSync(link)) continue;

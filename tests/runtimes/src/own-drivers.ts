@@ -12,11 +12,7 @@ const NAMED_BLOCK = /^```ts\n\/\/ ([\w-]+)\.ts\n(.*?)^```$/gms;
  */
 export function writeOwnDrivers(folder: string): void {
   mkdirSync(folder, { recursive: true });
-  const text = readFileSync(join(repository, "docs/guides/own-driver.md"), "utf8");
-  // The test project has the separate packages.
-  const guide = text
-    .replace(/"redlatch"/g, '"@redlatch/core"')
-    .replace(/"redlatch\//g, '"@redlatch/');
+  const guide = readFileSync(join(repository, "docs/guides/own-driver.md"), "utf8");
   for (const [, name = "", code = ""] of guide.matchAll(NAMED_BLOCK)) {
     const { outputText } = ts.transpileModule(code, {
       compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 },

@@ -1,5 +1,5 @@
 import { builtinModules } from "node:module";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { Readable } from "node:stream";
 import { build } from "esbuild";
 import { Miniflare } from "miniflare";
@@ -65,7 +65,7 @@ export async function withWorker<Value>(
 async function bundle(program: string, driver: string, nodejsCompat: boolean): Promise<string> {
   const { outputFiles } = await build({
     entryPoints: [join(consumer, program)],
-    alias: { driver: join(consumer, `drivers/${driver}.mjs`) },
+    alias: { driver: join(consumer, dirname(program), `drivers/${driver}.mjs`) },
     bundle: true,
     write: false,
     format: "esm",

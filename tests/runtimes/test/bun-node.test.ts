@@ -310,16 +310,19 @@ it("under Node, bunNode says that it needs Bun, and names the other adapters", (
   expect(() => bunNode("redis://cache.test")).toThrow(/not Bun: start .* with `bun`.* ioredisNode/);
 });
 
-it("the entries for Bun and for drivers can be bundled for a runtime that is neither Bun nor Node", async () => {
-  const contents = 'export * from "@redlatch/bun"; export * from "@redlatch/driver";';
-  const { metafile } = await build({
-    stdin: { contents, resolveDir: consumer },
-    bundle: true,
-    write: false,
-    metafile: true,
-    platform: "neutral",
-  });
-  expect(Object.values(metafile.outputs)).toMatchObject([
-    { imports: [], exports: ["bunNode", "supervisedNode"] },
-  ]);
-});
+it.each(["redlatch", "@redlatch"])(
+  "the entries of %s for Bun and for drivers can be bundled for a runtime that is neither Bun nor Node",
+  async (prefix) => {
+    const contents = `export * from "${prefix}/bun"; export * from "${prefix}/driver";`;
+    const { metafile } = await build({
+      stdin: { contents, resolveDir: consumer },
+      bundle: true,
+      write: false,
+      metafile: true,
+      platform: "neutral",
+    });
+    expect(Object.values(metafile.outputs)).toMatchObject([
+      { imports: [], exports: ["bunNode", "supervisedNode"] },
+    ]);
+  },
+);

@@ -1,4 +1,4 @@
-import { bunNode } from "@redlatch/bun";
+import { bunNode } from "redlatch/bun";
 
 export function connect({ url, options }) {
   const node = bunNode(url, options);

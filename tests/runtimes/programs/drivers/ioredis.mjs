@@ -1,5 +1,5 @@
-import { ioredisNode } from "@redlatch/ioredis";
 import { Redis } from "ioredis";
+import { ioredisNode } from "redlatch/ioredis";
 
 export function connect({ url }) {
   const client = new Redis(url);

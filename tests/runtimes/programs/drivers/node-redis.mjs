@@ -1,5 +1,5 @@
-import { nodeRedisNode } from "@redlatch/redis";
 import { createClient } from "redis";
+import { nodeRedisNode } from "redlatch/redis";
 
 export async function connect({ url }) {
   const client = createClient({ url });

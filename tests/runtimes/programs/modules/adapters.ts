@@ -1,13 +1,14 @@
 // Compiled like a user's program, in every module resolution. Never run.
-import { Redlock } from "@redlatch/core";
-import { ioredisNode } from "@redlatch/ioredis";
-import { nodeRedisNode } from "@redlatch/redis";
-import { memoryNode, virtualClock } from "@redlatch/testing";
-import { conformanceCases, lockScenarios } from "@redlatch/testing/conformance";
-import { upstashNode } from "@redlatch/upstash";
+
 import { Redis as Upstash } from "@upstash/redis";
 import { Redis } from "ioredis";
 import { createClient } from "redis";
+import { Redlock } from "redlatch";
+import { ioredisNode } from "redlatch/ioredis";
+import { nodeRedisNode } from "redlatch/redis";
+import { memoryNode, virtualClock } from "redlatch/testing";
+import { conformanceCases, lockScenarios } from "redlatch/testing/conformance";
+import { upstashNode } from "redlatch/upstash";
 
 const clock = virtualClock();
 export const redlock = new Redlock([

@@ -1,5 +1,5 @@
 // Compiled like a user's program, in every module resolution. Never run.
-import { bunNode } from "@redlatch/bun";
+
 import {
   defineNode,
   isRedlockError,
@@ -7,8 +7,9 @@ import {
   type LeaseHandle,
   type RedisNode,
   Redlock,
-} from "@redlatch/core";
-import { supervisedNode } from "@redlatch/driver";
+} from "redlatch";
+import { bunNode } from "redlatch/bun";
+import { supervisedNode } from "redlatch/driver";
 
 const nodes: RedisNode[] = ["a", "b", "c"].map((name) =>
   defineNode(name, (command, { key, signal }) =>

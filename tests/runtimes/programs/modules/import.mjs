@@ -1,13 +1,13 @@
 import { createRequire } from "node:module";
 import process from "node:process";
-import * as bun from "@redlatch/bun";
-import * as core from "@redlatch/core";
-import * as driver from "@redlatch/driver";
-import * as ioredis from "@redlatch/ioredis";
-import * as redis from "@redlatch/redis";
-import * as testing from "@redlatch/testing";
-import * as conformance from "@redlatch/testing/conformance";
-import * as upstash from "@redlatch/upstash";
+import * as core from "redlatch";
+import * as bun from "redlatch/bun";
+import * as driver from "redlatch/driver";
+import * as ioredis from "redlatch/ioredis";
+import * as redis from "redlatch/redis";
+import * as testing from "redlatch/testing";
+import * as conformance from "redlatch/testing/conformance";
+import * as upstash from "redlatch/upstash";
 
 const required = createRequire(import.meta.url)("./require.cjs");
 const imported = { core, ioredis, redis, testing, conformance, upstash, bun, driver };

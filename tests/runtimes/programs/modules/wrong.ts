@@ -1,3 +1,3 @@
-import { nothing } from "@redlatch/core";
+import { nothing } from "redlatch";
 
 export default nothing;
