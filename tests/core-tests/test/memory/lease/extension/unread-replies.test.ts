@@ -136,7 +136,7 @@ it("a lease with unread replies at its deadline is not lost because a late reply
 });
 
 it.each([1, 2, 3])(
-  "a lease outlasts work that blocks for 55 %% of the TTL and reads its sockets every %i steps",
+  "a lease outlasts work that blocks for 55 percent of the TTL and reads its sockets every %i steps",
   async (every) => {
     const setup = orderedSetup();
     const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
