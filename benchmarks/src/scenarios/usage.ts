@@ -69,7 +69,7 @@ export const usage: Scenario = {
           "With options, each call passes `{ ttlMs, waitMs }`. Other libraries always get a TTL with each call. For " +
           `the round trip of ${DELAY_MS} ms, a proxy on the same cores delays each reply: a PING took ` +
           `${median(pingsMs).toFixed(1)} ms. Differences below 15 % are noise, and on loopback a figure ` +
-          "can change by a quarter from one run to the next.",
+          "can change by a third from one run to the next.",
       ],
       trials: columns,
     };
