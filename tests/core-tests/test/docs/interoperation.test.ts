@@ -13,7 +13,11 @@ const POLLING = { timeoutMs: 30_000 };
 
 describe("the guide's lock in Python and in JavaScript", () => {
   let pool: ServerPool;
-  let ours: { redlock: Redlock; client: Redis; charge(work: () => Promise<void>): Promise<void> };
+  let ours: {
+    redlock: Redlock;
+    client: Redis;
+    editInvoice(work: () => Promise<void>): Promise<void>;
+  };
 
   beforeAll(async () => {
     pool = await startServers(1);
@@ -48,17 +52,17 @@ describe("the guide's lock in Python and in JavaScript", () => {
     await pollUntil("Python has locked", () => theirs.said.out, POLLING);
     expect(await ours.redlock.tryAcquire("invoice:42", { nodeTimeoutMs: 5_000 })).toBeNull();
     let worked = false;
-    const charging = ours.charge(async () => {
+    const editing = ours.editInvoice(async () => {
       worked = true;
     });
     expect(worked).toBe(false);
     theirs.finish();
-    await charging;
+    await editing;
     expect(await theirs.ended).toEqual({ code: 0, out: "locked\n", err: "" });
   });
 
   it("Python gets the lock only after JavaScript has released it", async () => {
-    await ours.charge(async () => {
+    await ours.editInvoice(async () => {
       const { code, out, err } = await lockInPython().ended;
       expect([code, out]).toEqual([1, ""]);
       expect(err).toContain("Unable to acquire lock within the time specified");

@@ -22,14 +22,14 @@ it("the AWS Lambda recipe does not wait for the keys on a hung server to expire"
     // Another test file writes the same block to the default folder, perhaps at the same time.
     fileURLToPath(new URL("../../.cache/docs/hung-server", import.meta.url)),
   );
-  const ship = async (...orders: string[]) => {
-    const Records = orders.map((messageId) => ({ messageId, body: messageId }));
+  const render = async (...invoices: string[]) => {
+    const Records = invoices.map((messageId) => ({ messageId, body: messageId }));
     const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
     return (await handler({ Records } as SQSEvent, context)).batchItemFailures;
   };
-  await expect.poll(() => ship("connects")).toEqual([]);
+  await expect.poll(() => render("connects")).toEqual([]);
   await pool.servers[2]!.hang();
   const startMs = performance.now();
-  expect(await ship("first", "second", "third")).toEqual([]);
+  expect(await render("first", "second", "third")).toEqual([]);
   expect(performance.now() - startMs).toBeLessThan(RECIPE_TTL_MS / 3);
 });

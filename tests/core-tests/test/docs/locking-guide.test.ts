@@ -1,4 +1,4 @@
-import { PassThrough, type Readable, type Writable } from "node:stream";
+import { PassThrough, Readable, Writable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import { Redlock } from "@redlatch/core";
@@ -20,22 +20,40 @@ function deploy() {
   return { clock, node, redlock, other, sleep, verdict };
 }
 
-it("the example of `using` loses no update of two processes", async () => {
+/** Imports the example of `using`, and gives it a team in memory. */
+async function setUpTeam() {
   type Guide = {
-    addPoints(redlock: Redlock, accounts: object, id: string, points: number): Promise<number>;
+    addMember(redlock: Redlock, teams: object, id: string, member: string): Promise<void>;
   };
-  const { addPoints } = await runBlock<Guide>(GUIDE, "points.ts");
-  const { clock, redlock, other, sleep } = deploy();
-  let stored = 0;
-  const accounts = {
-    read: async () => stored,
-    async write(_id: string, points: number) {
-      await sleep(100);
-      stored = points;
+  const { addMember } = await runBlock<Guide>(GUIDE, "team.ts");
+  const deployment = deploy();
+  const team = {
+    members: [] as string[],
+    read: async () => team.members,
+    async write(_id: string, members: string[]) {
+      await deployment.sleep(100);
+      team.members = members;
     },
   };
-  const calls = [redlock, other].map((each) => addPoints(each, accounts, "7", 5));
-  expect(new Set(await clock.runUntil(Promise.all(calls)))).toEqual(new Set([5, 10]));
+  const add = (redlock: Redlock, member: string) => addMember(redlock, team, "7", member);
+  return { ...deployment, team, add };
+}
+
+it("the example of `using` loses no update of two processes, and ignores a repeated one", async () => {
+  const { clock, redlock, other, team, add } = await setUpTeam();
+  await clock.runUntil(Promise.all([add(redlock, "ann"), add(other, "bob"), add(other, "ann")]));
+  expect(team.members.toSorted()).toEqual(["ann", "bob"]);
+});
+
+it("the example of `using` does not write if it has lost its lock during the read", async () => {
+  const { clock, node, redlock, sleep, team, add } = await setUpTeam();
+  team.read = async () => {
+    node.flush();
+    await sleep(5_000);
+    return [];
+  };
+  await expect(clock.runUntil(add(redlock, "ann"))).rejects.toMatchObject({ code: "LEASE_LOST" });
+  expect(team.members).toEqual([]);
 });
 
 it("the example of `tryUsing` builds the report only while its lock is free", async () => {
@@ -61,20 +79,25 @@ it("the example of `acquire` holds its lock beyond the TTL, until it is released
   expect(await verdict("document:7")).toBe("free");
 });
 
-it("transfers in opposite directions take turns, and do not deadlock", async () => {
+it("merges in opposite directions take turns, and do not deadlock", async () => {
   type Guide = {
-    transfer(redlock: Redlock, from: string, to: string, move: () => Promise<void>): Promise<void>;
+    mergeTeams(
+      redlock: Redlock,
+      from: string,
+      to: string,
+      merge: () => Promise<void>,
+    ): Promise<void>;
   };
-  const { transfer } = await runBlock<Guide>(GUIDE, "transfer.ts");
+  const { mergeTeams } = await runBlock<Guide>(GUIDE, "merge.ts");
   const { clock, redlock, other, sleep } = deploy();
   const steps: string[] = [];
-  const move = async () => {
+  const merge = async () => {
     steps.push("begins");
     await sleep(100);
     steps.push("ends");
   };
   await clock.runUntil(
-    Promise.all([transfer(redlock, "a", "b", move), transfer(other, "b", "a", move)]),
+    Promise.all([mergeTeams(redlock, "a", "b", merge), mergeTeams(other, "b", "a", merge)]),
   );
   expect(steps).toEqual(["begins", "ends", "begins", "ends"]);
 });
@@ -102,11 +125,11 @@ it.each([
   expect(written).toEqual(["first"]);
 });
 
+const { download } = await runBlock<{
+  download(redlock: Redlock, open: () => Readable, response: Writable): Promise<void>;
+}>(GUIDE, "download.ts");
+
 it("the download holds its lock until the stream ends", async () => {
-  type Guide = {
-    download(redlock: Redlock, open: () => Readable, response: Writable): Promise<void>;
-  };
-  const { download } = await runBlock<Guide>(GUIDE, "download.ts");
   const redlock = new Redlock([memoryNode()]);
   const [source, response] = [new PassThrough(), new PassThrough()];
   const downloading = download(redlock, () => source, response);
@@ -118,4 +141,14 @@ it("the download holds its lock until the stream ends", async () => {
   expect(await text(response)).toBe("all bytes");
   await downloading;
   expect((await redlock.inspect("archive")).verdict).toBe("free");
+});
+
+it("the download frees its lock after a minute if its client stops reading", async () => {
+  const { clock, redlock, verdict } = deploy();
+  const open = () => Readable.from(["first", "second"]);
+  const stalled = new Writable({ highWaterMark: 1, write() {} });
+  const failure = download(redlock, open, stalled).catch((error) => error);
+  await clock.advance(61_000);
+  expect(await failure).toMatchObject({ cause: { code: "HOLD_LIMIT" } });
+  expect(await verdict("archive")).toBe("free");
 });

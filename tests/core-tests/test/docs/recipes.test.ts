@@ -51,51 +51,51 @@ function appendHandler(code: string): string {
 }
 
 it.each([{ name: "lambda.ts" }, { name: "lambda-upstash.ts", edit: appendHandler }])(
-  "the AWS Lambda recipe $name ships the orders whose lock is free, and gives the others back to SQS",
+  "the AWS Lambda recipe $name renders the invoices whose lock is free, and gives the others back to SQS",
   async ({ name, edit }) => {
     type Handler = (event: SQSEvent, context: Context) => Promise<SQSBatchResponse>;
     const { handler } = await runBlock<{ handler: Handler }>(LAMBDA, name, undefined, edit);
     const log = vi.spyOn(console, "log").mockReturnValue();
-    const ship = async (...orders: string[]) => {
-      const Records = orders.map((messageId) => ({ messageId, body: messageId }));
+    const render = async (...invoices: string[]) => {
+      const Records = invoices.map((messageId) => ({ messageId, body: messageId }));
       const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
       return (await handler({ Records } as SQSEvent, context)).batchItemFailures;
     };
     // Until it is connected, the function gets no lock.
-    const isConnected = async () => (await ship("earlier")).length === 0;
-    await pollUntil("an order is shipped", isConnected, { timeoutMs: 20_000 });
+    const isConnected = async () => (await render("earlier")).length === 0;
+    await pollUntil("an invoice is rendered", isConnected, { timeoutMs: 20_000 });
     log.mockClear();
-    const lease = await other.acquire("order:taken");
-    expect(await ship("first", "taken")).toEqual([{ itemIdentifier: "taken" }]);
-    expect(log.mock.calls).toEqual([["shipping", "first"]]);
+    const lease = await other.acquire("message:taken");
+    expect(await render("first", "taken")).toEqual([{ itemIdentifier: "taken" }]);
+    expect(log.mock.calls).toEqual([["rendering", "first"]]);
     log.mockRestore();
     // Before the process is frozen, nothing is under way any more.
-    expect(await isFree("order:first")).toBe(true);
+    expect(await isFree("message:first")).toBe(true);
     await lease.release();
   },
 );
 
 it.each([
-  { queue: "orders", shipped: ["first", "last"], returned: ["taken"] },
-  { queue: "orders.fifo", shipped: ["first"], returned: ["taken", "last"] },
+  { queue: "invoices", rendered: ["first", "last"], returned: ["taken"] },
+  { queue: "invoices.fifo", rendered: ["first"], returned: ["taken", "last"] },
 ])(
   "after a failed message from the queue $queue, the AWS Lambda recipe gives $returned back to SQS",
-  async ({ queue, shipped, returned }) => {
+  async ({ queue, rendered, returned }) => {
     type Handler = (event: SQSEvent, context: Context) => Promise<SQSBatchResponse>;
     const { handler } = await runBlock<{ handler: Handler }>(LAMBDA, "lambda.ts");
     using log = vi.spyOn(console, "log").mockReturnValue();
-    const ship = async (...orders: string[]) => {
+    const render = async (...invoices: string[]) => {
       const eventSourceARN = `arn:aws:sqs:eu-west-1:123456789012:${queue}`;
-      const Records = orders.map((messageId) => ({ messageId, body: messageId, eventSourceARN }));
+      const Records = invoices.map((messageId) => ({ messageId, body: messageId, eventSourceARN }));
       const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
       const { batchItemFailures } = await handler({ Records } as SQSEvent, context);
       return batchItemFailures.map(({ itemIdentifier }) => itemIdentifier);
     };
-    await expect.poll(() => ship("connects")).toEqual([]);
+    await expect.poll(() => render("connects")).toEqual([]);
     log.mockClear();
-    await using _lease = await other.acquire("order:taken");
-    expect(await ship("first", "taken", "last")).toEqual(returned);
-    expect(log.mock.calls).toEqual(shipped.map((order) => ["shipping", order]));
+    await using _lease = await other.acquire("message:taken");
+    expect(await render("first", "taken", "last")).toEqual(returned);
+    expect(log.mock.calls).toEqual(rendered.map((invoice) => ["rendering", invoice]));
   },
 );
 
