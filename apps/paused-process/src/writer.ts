@@ -16,7 +16,8 @@ const redlock = new Redlock(
   clients.map((client) => ioredisNode(client)),
   { ttlMs, fencing: true },
 );
-const data = new Redis(dataUrl);
+// ioredis must not resend a write whose reply was lost. If the copy were refused, `run` would add the amount again.
+const data = new Redis(dataUrl, { maxRetriesPerRequest: 0 });
 const account = (isFenced ? fencedAccount : plainAccount)(data);
 
 const say = (event: WriterEvent) => console.log(JSON.stringify(event));

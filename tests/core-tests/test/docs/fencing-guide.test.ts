@@ -284,5 +284,7 @@ it("the guide's in-memory service answers 409 to the late writer, and 400 to a w
   expect(await put("12", NEW)).toBe(204);
   expect(await put("13", OLD)).toBe(409);
   expect(await put("14")).toBe(400);
+  const headers = { "fencing-token": String(NEW) };
+  expect((await handle(new Request(url, { method: "HEAD", headers }))).status).toBe(405);
   expect(await (await handle(new Request(url))).text()).toBe("12");
 });

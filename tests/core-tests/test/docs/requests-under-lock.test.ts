@@ -38,51 +38,60 @@ async function charge(url: string, limitMs: number): Promise<string> {
   return guide.charge(new Redlock([memoryNode()]), "42");
 }
 
-async function pay(url: string, limitMs: number): Promise<number> {
+async function translate(url: string, limitMs: number): Promise<string> {
   type Guide = {
-    createPayments(redlock: Redlock, url: string): (payment: object) => Promise<number>;
+    createTranslator(redlock: Redlock, url: string): (text: string) => Promise<string>;
   };
-  const guide = await importBlock<Guide>(
-    "docs/guides/shared-locks.md",
-    "payments.ts",
-    url,
-    limitMs,
-  );
-  const sendPayment = guide.createPayments(new Redlock([memoryNode()]), url);
-  return sendPayment({ id: "42", cents: 100 });
+  const page = "docs/guides/shared-locks.md";
+  const guide = await importBlock<Guide>(page, "translations.ts", url, limitMs);
+  return guide.createTranslator(new Redlock([memoryNode()]), url)("Hello");
 }
 
-it("the manual's charge fails if it is redirected to a login page", async () => {
-  await expect(charge(await serve(redirectWritesToLogin), 20_000)).rejects.toThrow("HTTP 303");
-});
-
-it("the recipe for payments returns the status of a redirect, not that of the login page", async () => {
-  expect(await pay(await serve(redirectWritesToLogin), 20_000)).toBe(303);
-});
-
-it("the recipe for object stores fails if its write is redirected to a login page", async () => {
-  type Guide = {
-    changeObject(
-      url: string,
-      token: number,
-      change: () => number,
-      signal: AbortSignal,
-    ): Promise<void>;
-  };
-  const { changeObject } = await runBlock<Guide>(
-    "docs/guides/fencing.md",
-    "object-store.ts",
-    folder,
-  );
-  const url = await serve(redirectWritesToLogin);
-  const changing = changeObject(url, 1, () => 1, new AbortController().signal);
-  await expect(changing).rejects.toThrow("HTTP 303");
-});
-
-it.each([
+const SENDERS = [
   ["the manual's charge", charge],
-  ["the recipe for payments", pay],
-])("%s gives up a request that gets no answer", async (_, send) => {
+  ["the recipe for translations", translate],
+] as const;
+
+it.each(SENDERS)("%s fails if it is redirected to a login page", async (_, send) => {
+  await expect(send(await serve(redirectWritesToLogin), 20_000)).rejects.toThrow("HTTP 303");
+});
+
+it.each(SENDERS)("%s gives up a request that gets no answer", async (_, send) => {
   const url = await serve(() => {});
   await expect(send(url, 100)).rejects.toMatchObject({ code: "HOLD_LIMIT" });
+});
+
+/** Lets the recipe for object stores write the value 1 with this token. */
+async function changeObject(listener: RequestListener, token: number | undefined): Promise<void> {
+  type Guide = {
+    changeObject(url: string, token: unknown, change: () => 1, signal: AbortSignal): Promise<void>;
+  };
+  const guide = await runBlock<Guide>("docs/guides/fencing.md", "object-store.ts", folder);
+  return guide.changeObject(await serve(listener), token, () => 1, new AbortController().signal);
+}
+
+/** A store that has this object, and answers each write with `status`. */
+const storeWith =
+  (object: object, status = 200): RequestListener =>
+  ({ method }, response) => {
+    if (method === "PUT") response.writeHead(status).end();
+    else response.writeHead(200, { etag: '"1"' }).end(JSON.stringify(object));
+  };
+
+it.each([
+  ["its write is redirected to a login page", redirectWritesToLogin, 1, "HTTP 303"],
+  ["it has no token", storeWith({ fence: 9, value: 0 }), undefined, "there is no token"],
+  ["the object has another format", storeWith({ name: "Ann" }), 1, "has no fence"],
+  ["the store refuses every write", storeWith({ fence: 1, value: 0 }, 409), 1, "HTTP 409"],
+])("the recipe for object stores fails if %s", async (_, listener, token, message) => {
+  await expect(changeObject(listener, token)).rejects.toThrow(message);
+});
+
+it("the recipe for object stores creates an object on a server whose 404 has an ETag", async () => {
+  const conditions: unknown[] = [];
+  await changeObject(({ method, headers }, response) => {
+    if (method === "PUT") conditions.push([headers["if-match"], headers["if-none-match"]]);
+    response.writeHead(method === "PUT" ? 201 : 404, { etag: '"not-found"' }).end();
+  }, 1);
+  expect(conditions).toEqual([[undefined, "*"]]);
 });

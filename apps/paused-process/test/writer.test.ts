@@ -1,0 +1,19 @@
+import { startServers, tcpProxy } from "@redlatch/test-servers";
+import { expect, it } from "vitest";
+import { WriterProcess } from "../demo/writer-process.ts";
+
+it("a writer fails, and does not resend its write, if the reply is lost", async () => {
+  await using pool = await startServers(2);
+  const [locks, data] = [pool.servers[0]!, pool.servers[1]!];
+  await using proxy = await tcpProxy(data);
+  const settings = { lockUrls: [locks.url], dataUrl: proxy.url, ttlMs: 60_000, amount: 10 };
+  const writer = new WriterProcess({ ...settings, isFenced: true, standsStill: true }, () => {});
+  await writer.standsStill(60_000);
+
+  proxy.dropReplies(1);
+  writer.goOn();
+
+  // A copy that came after another writer would be refused, and the amount would be added again.
+  await expect(writer.ended()).rejects.toThrow("a writer ended with 1");
+  expect(await data.command("GET", "{account:1}:balance")).toBe("10");
+});
