@@ -21,10 +21,21 @@ function setUp() {
   return { deployment, redlocks, callEverywhere };
 }
 
+const { createClient } = await runBlock<{
+  createClient(
+    redlock: Redlock,
+    account: string,
+    fetchToken: () => unknown,
+  ): (url: string) => Promise<Response>;
+}>(GUIDE, "token.ts");
+
+type Charge = (order: object, idempotencyKey: string) => Promise<string>;
+
+const { handleOrder } = await runBlock<{
+  handleOrder(redlock: Redlock, order: object, charge: Charge): Promise<Response>;
+}>(GUIDE, "webhook.ts");
+
 it("the recipe for a token refreshes it once before it expires, and once when it is revoked", async () => {
-  const { createClient } = await runBlock<{
-    createClient(redlock: Redlock, fetchToken: () => unknown): (url: string) => Promise<Response>;
-  }>(GUIDE, "token.ts");
   const { deployment, callEverywhere } = setUp();
   let [validToken, refreshes] = ["", 0];
   const fetchToken = async () => {
@@ -38,7 +49,9 @@ it("the recipe for a token refreshes it once before it expires, and once when it
   });
   onTestFinished(() => void vi.unstubAllGlobals());
   const expectRefreshes = async (count: number) => {
-    const responses = await callEverywhere((redlock) => createClient(redlock, fetchToken)("/"));
+    const responses = await callEverywhere((redlock) =>
+      createClient(redlock, "ann", fetchToken)("/"),
+    );
     expect(new Set(responses.map(({ status }) => status))).toEqual(new Set([200]));
     expect(refreshes).toBe(count);
   };
@@ -49,6 +62,19 @@ it("the recipe for a token refreshes it once before it expires, and once when it
   await expectRefreshes(2);
   validToken = "revoked";
   await expectRefreshes(3);
+});
+
+it("the recipe for a token sends the token of each account only for that account", async () => {
+  const { deployment, redlocks } = setUp();
+  vi.stubGlobal("fetch", async (_: string, { headers }: RequestInit) => ({ headers }));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const call = (account: string) =>
+    createClient(redlocks[0]!, account, async () => ({ text: account, expiresIn: 60 }))("/");
+  const responses = await deployment.run(Promise.all([call("ann"), call("bob")]));
+  expect(responses.map(({ headers }) => headers)).toEqual([
+    { authorization: "Bearer ann" },
+    { authorization: "Bearer bob" },
+  ]);
 });
 
 it("the recipe for a cache shares a failure for a second, and a price for a minute", async () => {
@@ -114,9 +140,6 @@ it.each(["is down", "hangs", "goes down during a load"])(
 );
 
 it("the recipe for a webhook charges each order once, and confirms a charge that could not be stored", async () => {
-  const { handleOrder } = await runBlock<{
-    handleOrder(redlock: Redlock, order: object, charge: () => Promise<string>): Promise<Response>;
-  }>(GUIDE, "webhook.ts");
   const { deployment, redlocks, callEverywhere } = setUp();
   let charges = 0;
   const charge = () => deployment.sleep(100).then(() => `receipt-${++charges}`);
@@ -134,6 +157,40 @@ it("the recipe for a webhook charges each order once, and confirms a charge that
   });
   expect(await response.json()).toEqual({ receipt: "receipt-2" });
 });
+
+it("the recipe for a webhook fails if a `once` inside its charge cannot store a token", async () => {
+  const { deployment, redlocks } = setUp();
+  const call = createClient(redlocks[0]!, "payments", async () => {
+    for (const server of deployment.servers) server.kill();
+    return { text: "secret", expiresIn: 60 };
+  });
+  const charge = async () => (await call("/")).text();
+  const handling = handleOrder(redlocks[0]!, { id: "7", cents: 1 }, charge);
+  await expect(deployment.run(handling)).rejects.toMatchObject({
+    cause: { code: "RESULT_NOT_STORED" },
+  });
+});
+
+it("the recipe for a webhook gives the provider the same key after a failed run, and another for another order", async () => {
+  const { deployment, redlocks } = setUp();
+  const charge = vi.fn<Charge>(async () => "receipt").mockRejectedValueOnce(new Error("no answer"));
+  const deliver = (id: string) => deployment.run(handleOrder(redlocks[0]!, { id }, charge));
+  await expect(deliver("7")).rejects.toThrow("has failed");
+  await deliver("7");
+  await deliver("8");
+  expect(charge.mock.calls.map(([, key]) => key)).toEqual(["order:7", "order:7", "order:8"]);
+});
+
+it.each([undefined, "", {}])(
+  "the recipe for a webhook refuses an order with the ID %o",
+  async (id) => {
+    const { deployment, redlocks } = setUp();
+    const charge = vi.fn<Charge>(async () => "receipt");
+    const response = await deployment.run(handleOrder(redlocks[0]!, { id, cents: 1 }, charge));
+    expect(response.status).toBe(400);
+    expect(charge).not.toHaveBeenCalled();
+  },
+);
 
 it("a key of once takes about as much memory as the guide says", async () => {
   const count = 2_000;
