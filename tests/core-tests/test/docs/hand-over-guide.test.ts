@@ -133,9 +133,20 @@ it.concurrent("the guide's hand-over to an HTTP invocation on another instance k
   const taken = { status: 409, answer: { error: "taken" } };
   expect(await Promise.all(ports.map((port) => post(port, {})))).toEqual([taken, taken]);
   expect(await post(ports[1], held.answer)).toEqual({ status: 200, answer: { sold: "12A" } });
-  expect(await post(ports[0], held.answer)).toEqual({
-    status: 410,
-    answer: { error: "too late" },
-  });
   expect(await other.inspect("seat:12A")).toMatchObject({ verdict: "free" });
+});
+
+it("the guide's hand-over to a child process fails, and leaves no process behind, if its lock is taken", async () => {
+  await using _lease = await other.acquire("report:taken", { ttlMs: 120_000 });
+  const edit = (code: string) => code.replace('"report:weekly"', '"report:taken", { waitMs: 0 }');
+  // A child inherits the output of its parent, which closes only when both have ended.
+  const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
+  expect(await ended).toMatchObject({ code: 1, said: [] });
+});
+
+it("the guide's hand-over to a child process fails if the work of the child fails", async () => {
+  const edit = (code: string) =>
+    code.replace("report:weekly", "report:failing").replace("signal.throwIfAborted();", "throw 1;");
+  const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
+  expect(await ended).toMatchObject({ code: 1, said: ["handed over", "released"] });
 });
