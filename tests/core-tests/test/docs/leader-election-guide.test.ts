@@ -1,6 +1,6 @@
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { Election, Redlock } from "@redlatch/core";
+import { Election, type Leadership, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { pollUntil, type ServerPool, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
@@ -35,14 +35,14 @@ it("the guide's singleton worker sends from one process, and from the next one a
   const { runMailer } = await runBlock<{
     runMailer(
       redlock: Redlock,
-      send: (term: number) => Promise<void>,
+      send: (leadership: Leadership) => Promise<void>,
       shutdown: AbortSignal,
     ): Promise<void>;
   }>(GUIDE, "singleton-worker.ts");
   const sent: [who: number, term: number][] = [];
   const shutdowns = [new AbortController(), new AbortController()];
   const running = shutdowns.map(({ signal }, who) =>
-    runMailer(redlock(), async (term) => void sent.push([who, term]), signal),
+    runMailer(redlock(), async ({ term }) => void sent.push([who, term]), signal),
   );
   await pollUntil("somebody sends twice", () => sent.length > 1, POLLING);
   const [first, term] = sent[0]!;
@@ -56,7 +56,7 @@ it("the guide's singleton worker sends from one process, and from the next one a
   await Promise.all(running);
 });
 
-it("the guide's service answers if it leads, and otherwise says who leads", async () => {
+it("the guide's service answers if it leads, and otherwise says who leads and is ready", async () => {
   const { startService } = await runBlock<{
     startService(
       redlock: Redlock,
@@ -87,6 +87,10 @@ it("the guide's service answers if it leads, and otherwise says who leads", asyn
       POLLING,
     );
   const active = (await activeOne())!;
+  for (const { server } of replicas) {
+    const { port } = server.address() as AddressInfo;
+    expect((await fetch(`http://127.0.0.1:${port}/ready`)).status).toBe(200);
+  }
   active.shutdown.abort();
   await active.stopped;
   const standby = replicas.find((replica) => replica !== active)!;
