@@ -43,6 +43,15 @@ describe("the website in Chromium", () => {
     await page.getByRole("heading", { level: 1, name: "Fencing tokens" }).waitFor();
   });
 
+  it("the search for cron offers the recipe for a scheduled job among its first results", async () => {
+    await open();
+    await page.keyboard.press("Control+k");
+    await page.getByRole("searchbox").fill("cron");
+    await page.getByRole("option").first().waitFor();
+    const results = await page.getByRole("option").allInnerTexts();
+    expect(results.slice(0, 5)).toContainEqual(expect.stringMatching(/Recipes\s+A scheduled job/));
+  });
+
   it("the dark mode stays on the next page", async () => {
     const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await open();

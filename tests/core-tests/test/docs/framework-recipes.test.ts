@@ -77,7 +77,7 @@ async function startExpressWithRoutes(timeLimitMs: number) {
         .on("error", (error: NodeJS.ErrnoException) => resolve(error.code))
         .end();
     });
-  await expect.poll(() => post("/invoices/42/charge")).toBe(200);
+  await expect.poll(() => post("/invoices/42/pdf")).toBe(200);
   const untilStarted = (count: number) =>
     expect.poll(() => printed.match(/started/g)?.length).toBe(count);
   return { server, post, untilStarted, getPrinted: () => printed };
@@ -121,20 +121,28 @@ it("the Next.js recipe answers with the report, and with 409 while it is being b
   await lease.release();
 });
 
-it("the Express recipe answers with the receipt, and with 409 while the invoice is being charged", async () => {
+it("the Express recipe answers with the PDF, with 409 for a busy lock and with 500 for a lost one, and never asks for a repetition", async () => {
   const port = await freePort();
-  const env = { REDIS_URL: url, PORT: String(port) };
-  program = spawnScript(await buildProgram(GUIDE, "express-server.ts"), [], env);
-  const charge = () => fetch(`http://127.0.0.1:${port}/invoices/42/charge`, { method: "POST" });
+  const env = { REDIS_URL: url, PORT: String(port), NODE_ENV: "test" };
+  const loseLock = `app.post("/lost", () => redlock.using("lost", async (lease) => {
+    await redlock.forceRelease("lost");
+    await lease.extend();
+  }));`;
+  const edit = (code: string) => code.replace("app.use(", `${loseLock} $&`);
+  program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
+  const post = (path: string) => fetch(`http://127.0.0.1:${port}${path}`, { method: "POST" });
+  const render = () => post("/invoices/42/pdf");
   // Until it is connected, the server gets no lock.
-  const isCharged = () => charge().then(({ ok }) => ok);
-  await pollUntil("the server charges an invoice", isCharged, POLLING);
-  expect(await (await charge()).json()).toEqual({ receipt: "receipt for 42" });
+  const isRendered = () => render().then(({ ok }) => ok);
+  await pollUntil("the server renders an invoice", isRendered, POLLING);
+  expect(await (await render()).json()).toEqual({ pdf: "the PDF of invoice 42" });
   const lease = await other.acquire("invoice:42");
-  const busy = await charge();
-  expect([busy.status, busy.headers.get("retry-after")]).toEqual([409, "1"]);
+  const busy = await render();
+  expect([busy.status, busy.headers.get("retry-after")]).toEqual([409, null]);
   expect(await busy.json()).toEqual({ code: "RESOURCE_HELD" });
   await lease.release();
+  const lost = await post("/lost");
+  expect([lost.status, lost.headers.get("retry-after")]).toEqual([500, null]);
   expect(await end(program)).toEqual({ complaints: "", code: 0 });
 });
 
@@ -153,7 +161,7 @@ it("at SIGTERM the Express recipe finishes every kind of running request, althou
   hangUp.abort();
   const busyClients = [1, 2, 3, 4].map(async (id) => {
     let answer: unknown = 200;
-    while (answer === 200) answer = await post(`/invoices/${id}/charge`);
+    while (answer === 200) answer = await post(`/invoices/${id}/pdf`);
     return answer;
   });
 
@@ -172,7 +180,7 @@ it("the Express recipe ends after its time limit although a request never ends, 
   onTestFinished(async () => void (await lease.release()));
   const { server, post, untilStarted } = await startExpressWithRoutes(100);
   const endless = post("/jobs/endless/1");
-  const waiting = post("/invoices/7/charge");
+  const waiting = post("/invoices/7/pdf");
   await untilStarted(1);
   await expect.poll(async () => (await other.inspect("invoice:7")).waiters).toBe(1);
   expect(await end(server)).toEqual({ complaints: "", code: 0 });
@@ -209,7 +217,7 @@ it("the BullMQ recipe marks a job as completed that finishes after the time limi
   const edit = (code: string) =>
     setTimeLimit(code, 100)
       .replace('"invoices"', '"late-invoices"')
-      .replace("lease.assertHeld();", untilClose)
+      .replace(/console\.log\(.*/, `$& ${untilClose}`)
       // On a busy machine, BullMQ may need longer.
       .replace("sleep(1_000)", "sleep(30_000)");
   program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], {

@@ -1,13 +1,17 @@
+import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redlock } from "@redlatch/core";
 import { startServers } from "@redlatch/test-servers";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { newestClients } from "../adapters/clients.ts";
+import { Deployment } from "../memory/deployment.ts";
 import { runBlock } from "./run-block.ts";
+
+const GUIDE = "docs/guides/recipes.md";
 
 const { everyMinute } = await runBlock<{
   everyMinute(redlock: Redlock, job: () => Promise<void>): Promise<void>;
-}>("docs/guides/recipes.md", "scheduled-job.ts");
+}>(GUIDE, "scheduled-job.ts");
 
 describe.each(newestClients)("over $driver", ({ connect }) => {
   it.each([
@@ -31,4 +35,34 @@ describe.each(newestClients)("over $driver", ({ connect }) => {
       await Promise.all(machines.map((redlock) => redlock.close()));
     },
   );
+});
+
+it("the recipe's job runs once within the stated difference of start times, however long Redis stalls during the run", async () => {
+  using _errors = vi.spyOn(console, "error").mockReturnValue();
+  const page = readFileSync(new URL(`../../../../${GUIDE}`, import.meta.url), "utf8");
+  const lateMs = Number(/differ by less than (\d+) seconds/.exec(page)?.[1]) * 1_000 - 100;
+  for (let stallMs = lateMs - 1_000; stallMs < lateMs + 16_000; stallMs += 250) {
+    const deployment = new Deployment(1);
+    const server = deployment.servers[0]!;
+    const job = vi.fn(async () => {
+      server.hang();
+      deployment.clock.after(stallMs, () => server.resume());
+    });
+    const start = () => everyMinute(deployment.redlock({ nodeTimeoutMs: 1_000 }), job);
+    await deployment.run(Promise.all([start(), deployment.sleep(lateMs).then(start)]));
+    expect(job, `in a stall of ${stallMs} ms`).toHaveBeenCalledOnce();
+  }
+});
+
+it("the recipe logs a job that fails and an outage that lasts, and rejects for neither", async () => {
+  using errors = vi.spyOn(console, "error").mockReturnValue();
+  const deployment = new Deployment(1);
+  const error = new Error("the disk is full");
+  const start = () =>
+    deployment.run(everyMinute(deployment.redlock(), () => Promise.reject(error)));
+  await start();
+  deployment.servers[0]!.kill();
+  await start();
+  const outage = expect.objectContaining({ code: "QUORUM_UNREACHABLE" });
+  expect(errors.mock.calls.map(([, logged]) => logged)).toEqual([error, outage]);
 });
