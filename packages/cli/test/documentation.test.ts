@@ -16,6 +16,7 @@ const page = readFileSync(
 const text = [page, await helpOf("run"), await helpOf("elect")].join("\n");
 /** All command lines that run another command, also those in YAML lists. */
 const commandLines = text
+  .replace(/,\n +/g, ", ")
   .split("\n")
   .map((line) => line.replace(/[[\]",`]/g, ""))
   .flatMap((line) => /redlatch(?:\/cli)? ((?:run|elect) .*-- .+)$/.exec(line)?.[1] ?? [])
