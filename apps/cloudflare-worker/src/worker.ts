@@ -45,7 +45,13 @@ async function route(
 
   const body = await request.arrayBuffer();
   const type = request.headers.get("content-type") ?? "application/octet-stream";
-  const headers = { "content-type": type, "webhook-id": id, "webhook-source": source };
+  // These include the signature, so that the target can refuse a forged webhook.
+  const webhookHeaders = [...request.headers].filter(([name]) => name.startsWith("webhook-"));
+  const headers = {
+    ...Object.fromEntries(webhookHeaders),
+    "content-type": type,
+    "webhook-source": source,
+  };
   redlock ??= createRedlock(config);
   // `signal` and `waitUntil` belong to this request, so they are options of the call, not of the Redlock.
   const terms = { keepMs: KEEP_MS, ttlMs: 15_000, waitMs: 500, ...options };

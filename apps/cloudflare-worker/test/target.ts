@@ -8,6 +8,7 @@ export class Target implements AsyncDisposable {
   /** The ids of the webhooks that came, and those that were answered with 200. */
   readonly began: string[] = [];
   readonly processed: string[] = [];
+  lastHeaders: IncomingMessage["headers"] = {};
   /** Answers so to what comes. */
   status = 200;
   /** While it is set, nothing is answered before it resolves. */
@@ -41,6 +42,7 @@ export class Target implements AsyncDisposable {
       return;
     }
     this.began.push(id);
+    this.lastHeaders = request.headers;
     await this.held;
     response.statusCode = this.status;
     response.end();

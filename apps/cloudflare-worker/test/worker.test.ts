@@ -286,6 +286,16 @@ describe("a sender that hangs up", () => {
   });
 });
 
+it("the target gets the signature of a webhook, and a forgery that it refuses does not stop the real one", async () => {
+  const signed = { "webhook-timestamp": "2", "webhook-signature": "v1,real" };
+  target.status = 401;
+  await workerd.deliver("signed-1", { ...signed, "webhook-signature": "v1,forged" });
+  target.status = 200;
+  const deliver = () => workerd.deliver("signed-1", { ...signed, "webhook-source": "other" });
+  await expect.poll(deliver).toMatchObject({ outcome: "processed" });
+  expect(target.lastHeaders).toMatchObject({ ...signed, "webhook-source": "shop" });
+});
+
 it("a wrong request is refused", async () => {
   const requestStatus = async (...request: Parameters<Workerd["request"]>) =>
     (await workerd.request(...request)).status;

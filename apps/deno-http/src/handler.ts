@@ -16,12 +16,15 @@ const MOST_SEATS = 10;
 /** How long a request waits for each answer of the store. */
 const STORE_TIMEOUT_MS = 5_000;
 
+/** The idempotency key names the reservation, so it has to be too long for two clients to choose the same. */
+const IDEMPOTENCY_KEY = /^[\w-]{16,64}$/;
+
 const RESERVATIONS = new URLPattern({ pathname: "/shows/:show/reservations" });
 const SHOW = new URLPattern({ pathname: "/shows/:show" });
 
 /**
  * Creates the service. `GET /shows/:show` returns how many seats are left. `POST /shows/:show/reservations` with
- * `{ "seats": 2 }` reserves some.
+ * `{ "seats": 2 }` reserves some, once for each `Idempotency-Key`.
  */
 export function createHandler(service: Service): Handler {
   return async (request) => {
@@ -56,14 +59,21 @@ async function reserve(service: Service, show: string, request: Request): Promis
   if (seats === undefined) {
     return refusal(400, "BAD_REQUEST", `"seats" must be an integer from 1 to ${MOST_SEATS}`);
   }
+  const id = request.headers.get("idempotency-key") ?? "";
+  if (!IDEMPOTENCY_KEY.test(id)) {
+    return refusal(400, "BAD_REQUEST", "send a UUID as the header Idempotency-Key");
+  }
   // If the client disconnects while it waits, it leaves the queue.
   const { signal } = request;
   const writeFailure = Promise.withResolvers<never>();
   const reserving = redlock.using(`show:${show}`, { signal }, async (lease) => {
     const reservations = await waitForStore(store.read(show));
     const left = capacity - countSeats(reservations);
+    if (Object.hasOwn(reservations, id)) {
+      if (reservations[id] !== seats) return refusal(422, "KEY_REUSED", "the key has other seats");
+      return Response.json({ id, show, seats, left }, { status: 201 });
+    }
     if (seats > left) return refusal(409, "SOLD_OUT", `${left} seats are left`);
-    const id = crypto.randomUUID();
     // The last check before the write. After it, nothing can tell that another request may be writing.
     lease.assertHeld();
     const writing = store.write(show, { ...reservations, [id]: seats });
@@ -92,7 +102,7 @@ function seatsIn(body: unknown): number | undefined {
 
 const SOON = { "retry-after": "1" };
 
-/** In all these cases nothing was reserved, except if the store itself has failed. */
+/** In all these cases the request has reserved nothing, except if the store itself has failed. */
 function answerTo(error: unknown, { aborted }: AbortSignal): Response {
   if (isRedlockError(error, "RESOURCE_HELD")) {
     return refusal(409, "BUSY", "many want seats for this show: try again", SOON);

@@ -64,9 +64,14 @@ export class Instance {
     return fetch(this.url + path);
   }
 
-  reserve(show: string, seats: unknown, signal?: AbortSignal): Promise<Response> {
+  reserve(
+    show: string,
+    seats: unknown,
+    { signal, key = crypto.randomUUID() }: { signal?: AbortSignal; key?: string } = {},
+  ): Promise<Response> {
     return fetch(`${this.url}/shows/${show}/reservations`, {
       method: "POST",
+      headers: { "idempotency-key": key },
       body: JSON.stringify({ seats }),
       signal: signal ?? null,
     });

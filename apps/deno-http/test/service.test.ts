@@ -59,6 +59,22 @@ describe("seats", () => {
     expect(await countFreeSeats("hamlet")).toBe(0);
   });
 
+  it("a repeated request reserves its seats once, and its key is refused for other seats", async () => {
+    const key = crypto.randomUUID();
+    const copies = [0, 1, 0].map((index) => instances[index]!.reserve("romeo", 2, { key }));
+    for (const response of await Promise.all(copies)) {
+      expect(response.status).toBe(201);
+      expect(await response.json()).toEqual({
+        id: key,
+        show: "romeo",
+        seats: 2,
+        left: CAPACITY - 2,
+      });
+    }
+    expect((await instances[1]!.reserve("romeo", 3, { key })).status).toBe(422);
+    expect(await stored("romeo")).toEqual({ [key]: 2 });
+  });
+
   it("seats are refused with 409 and Retry-After while another request has the lock", async () => {
     const clients = env.REDIS_URLS.split(",").map((url) => createClient({ url }));
     await Promise.all(clients.map((client) => client.connect()));
@@ -72,7 +88,9 @@ describe("seats", () => {
 
     // Who goes away while waiting takes no seat when the lock comes free: here the first in line.
     const leaving = new AbortController();
-    const gone = instances[0]!.reserve("othello", 1, leaving.signal).catch(() => "gone");
+    const gone = instances[0]!
+      .reserve("othello", 1, { signal: leaving.signal })
+      .catch(() => "gone");
     const staying = instances[0]!.reserve("othello", 2);
     setTimeout(() => leaving.abort(), 200);
     expect(await gone).toBe("gone");
@@ -92,6 +110,9 @@ describe("seats", () => {
     };
     for (const seats of [0, 11, 1.5, "2", undefined]) {
       expect(await outcome(instance.reserve("macbeth", seats))).toEqual([400, null]);
+    }
+    for (const key of ["", "1"]) {
+      expect(await outcome(instance.reserve("macbeth", 1, { key }))).toEqual([400, null]);
     }
     expect(await outcome(instance.get("/"))).toEqual([404, null]);
     expect(await outcome(instance.get("/shows/macbeth/reservations"))).toEqual([405, "POST"]);

@@ -9,8 +9,8 @@ export interface Tick {
 export const tickName = ({ jobName, at }: Tick): string => `${jobName}/${at.toISOString()}`;
 
 /**
- * The work. It should end when `signal` aborts, because the lock was lost, the time is over or the process is shutting
- * down.
+ * The work. It has to throw when `signal` aborts, because the lock was lost, the time is over or the process is shutting
+ * down. If it returns, the run counts as done.
  */
 export type Job = (tick: Tick, signal: AbortSignal) => Promise<void>;
 

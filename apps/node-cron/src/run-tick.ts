@@ -66,7 +66,8 @@ export async function runTick(
     } catch (error) {
       // The time was up before this replica got the lock.
       if (!hasBegun && error === timeLimit.reason) break;
-      if (!isRedlockError(error, "QUORUM_UNREACHABLE")) throw error;
+      // An error of the job is a failed run, even if it comes from another lock.
+      if (hasBegun || !isRedlockError(error, "QUORUM_UNREACHABLE")) throw error;
       if (!told) onUnreachable(error);
       told = true;
     }

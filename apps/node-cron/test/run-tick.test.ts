@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Redlock } from "redlatch";
+import { QuorumUnreachableError, Redlock } from "redlatch";
 import { type MemoryNode, memoryNode } from "redlatch/testing";
 import { beforeEach, expect, it } from "vitest";
 import type { Job, Tick } from "../src/job.ts";
@@ -55,6 +55,13 @@ it("a tick that failed is left to another replica", async () => {
   await expect(take("one", tick, fail).outcome).rejects.toThrow("no disk space");
   expect(await take("two", tick, work).outcome).toBe("ran");
   expect(started).toEqual(["one", "two"]);
+});
+
+it("a tick has failed, and is not repeated by its replica, if the job cannot reach the servers of another lock", async () => {
+  const error = new QuorumUnreachableError(["another lock"], [], 1);
+  const { outcome, unreachable } = take("one", createTick(5_000), () => Promise.reject(error));
+  await expect(outcome).rejects.toBe(error);
+  expect([started, unreachable]).toEqual([["one"], []]);
 });
 
 it("a tick that was interrupted is left to another replica", async () => {

@@ -171,6 +171,10 @@ it("the service for Deno reserves seats outside the repository", async () => {
 
   const show = `http://127.0.0.1:${port}/shows/hamlet`;
   await expect.poll(async () => (await fetch(show)).status).toBe(200);
-  const response = await fetch(`${show}/reservations`, { method: "POST", body: '{ "seats": 2 }' });
+  const response = await fetch(`${show}/reservations`, {
+    method: "POST",
+    headers: { "idempotency-key": crypto.randomUUID() },
+    body: '{ "seats": 2 }',
+  });
   expect(await response.json()).toMatchObject({ show: "hamlet", seats: 2, left: 98 });
 });
