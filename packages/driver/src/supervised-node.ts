@@ -70,6 +70,7 @@ export interface SupervisedNode extends RedisNode {
  * declare function openClient(url: string, signal: AbortSignal): Promise<Client>;
  *
  * const node = supervisedNode("cache", async ({ signal, onClose }) => {
+ *   // Turn off the client's reconnection and retries.
  *   const client = await openClient("redis://10.0.0.1", signal);
  *   client.on("close", onClose);
  *   return { send: (command) => client.call(command), close: () => client.destroy() };

@@ -49,11 +49,10 @@ interface State {
  *
  * declare const nodes: RedisNode[];
  * const redlock = new Redlock(nodes, { ttlMs: 10_000 });
- * const total = await redlock.using("invoice:42", { maxHoldMs: 30_000 }, async (lease) => {
+ * const price = await redlock.using("invoice:42", { maxHoldMs: 30_000 }, async (lease) => {
  *   const response = await fetch("https://example.com/price", { signal: lease.signal });
- *   const price = await response.json();
- *   lease.assertHeld();
- *   return price;
+ *   if (!response.ok) throw new Error(`HTTP ${response.status}`);
+ *   return response.json();
  * });
  * ```
  */
@@ -262,7 +261,8 @@ export class Redlock<Fencing extends boolean = boolean> {
    *
    * declare const nodes: RedisNode[];
    * const redlock = new Redlock(nodes, { restartGuard: { maxTtlMs: 30_000 } });
-   * if (process.argv.includes("--first-deployment")) await redlock.trustNodes();
+   * // In a script that you run by hand. A flag or variable of your service would still be set at its next restart.
+   * await redlock.trustNodes();
    * ```
    */
   async trustNodes(): Promise<readonly Vote[]> {

@@ -61,9 +61,10 @@ export interface SemaphoreInspection {
  * import { type Redlock, Semaphore } from "@redlatch/core";
  *
  * declare const redlock: Redlock;
- * const paymentApi = new Semaphore(redlock, "payment-api", 5);
- * const balance = await paymentApi.using({ maxHoldMs: 30_000 }, async ({ signal }) => {
- *   const response = await fetch("https://example.com/balance", { signal });
+ * const weatherApi = new Semaphore(redlock, "weather-api", 5);
+ * const forecast = await weatherApi.using({ maxHoldMs: 30_000 }, async ({ signal }) => {
+ *   const response = await fetch("https://example.com/forecast", { signal });
+ *   if (!response.ok) throw new Error(`HTTP ${response.status}`);
  *   return response.json();
  * });
  * ```

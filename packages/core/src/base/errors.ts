@@ -247,7 +247,7 @@ interface ErrorByCode {
  *
  * declare const redlock: Redlock;
  * try {
- *   await redlock.acquire("invoice:42", { waitMs: 0 });
+ *   await redlock.using("invoice:42", { waitMs: 0 }, () => console.log("locked"));
  * } catch (error) {
  *   if (isRedlockError(error, "RESOURCE_HELD")) console.log("busy, free in", error.remainingMs);
  *   else throw error;

@@ -46,16 +46,20 @@ const SPREAD_PART = 0.2;
  *
  * @example
  * ```ts
+ * import { setTimeout as sleep } from "node:timers/promises";
  * import { Election, type Redlock } from "@redlatch/core";
  *
  * declare const redlock: Redlock;
  * declare const shutdown: AbortSignal;
- * declare function tick(at: { term: number }): Promise<void>;
+ * declare function tick(term: number, signal: AbortSignal): Promise<void>;
  *
  * const election = new Election(redlock, "scheduler", { candidateId: "worker-7" });
  * await election.run(
  *   async (leadership) => {
- *     while (!leadership.signal.aborted) await tick({ term: leadership.term });
+ *     while (!leadership.signal.aborted) {
+ *       await tick(leadership.term, leadership.signal);
+ *       await sleep(1_000, undefined, { signal: leadership.signal });
+ *     }
  *   },
  *   { signal: shutdown },
  * );

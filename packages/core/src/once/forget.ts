@@ -41,8 +41,9 @@ export interface ForgetOptions extends CallOptions {
  * import { forget, type Redlock } from "@redlatch/core";
  *
  * declare const redlock: Redlock;
- * declare const revokedToken: string;
- * await forget(redlock, "token", { value: revokedToken });
+ * declare const account: string;
+ * declare const revokedToken: { text: string; expiresInMs: number }; // the whole value that `once` has returned
+ * await forget(redlock, `token:${account}`, { value: revokedToken });
  * ```
  */
 export async function forget(

@@ -84,8 +84,14 @@ export function once<Value, Kept = AnyIfUnknown<Value>>(
  * import { once, type Redlock } from "@redlatch/core";
  *
  * declare const redlock: Redlock;
- * declare function fetchToken(): Promise<{ text: string; expiresInMs: number }>;
- * const { value } = await once(redlock, "token", { keepMs: (token) => token.expiresInMs }, fetchToken);
+ * declare const account: string;
+ * declare function fetchToken(account: string): Promise<{ text: string; expiresInMs: number }>;
+ * const { value } = await once(
+ *   redlock,
+ *   `token:${account}`,
+ *   { keepMs: (token) => token.expiresInMs * 0.9 },
+ *   () => fetchToken(account),
+ * );
  * ```
  */
 export function once<Value, Kept = AnyIfUnknown<Value>>(

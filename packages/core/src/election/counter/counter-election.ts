@@ -24,16 +24,20 @@ import { CounterTerm } from "./counter-term.ts";
  *
  * @example
  * ```ts
+ * import { setTimeout as sleep } from "node:timers/promises";
  * import { CounterElection, type RedisNode } from "@redlatch/core";
  *
  * declare const node: RedisNode;
  * declare const shutdown: AbortSignal;
- * declare function tick(): Promise<void>;
+ * declare function tick(signal: AbortSignal): Promise<void>;
  *
  * const election = new CounterElection(node, "scheduler", { candidateId: "worker-7" });
  * await election.run(
  *   async (leadership) => {
- *     while (!leadership.signal.aborted) await tick();
+ *     while (!leadership.signal.aborted) {
+ *       await tick(leadership.signal);
+ *       await sleep(1_000, undefined, { signal: leadership.signal });
+ *     }
  *   },
  *   { signal: shutdown },
  * );
