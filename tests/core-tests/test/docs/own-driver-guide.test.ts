@@ -1,8 +1,8 @@
 import type { RedisNode } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { startCluster, startServers, tcpProxy } from "@redlatch/test-servers";
-import { silenceCases } from "@redlatch/testing/conformance";
-import { Cluster } from "ioredis";
+import { conformanceCases, silenceCases } from "@redlatch/testing/conformance";
+import { Cluster, Redis } from "ioredis";
 import { expect, it, onTestFinished } from "vitest";
 import { socketNode } from "../adapters/socket-driver.ts";
 import { runBlock } from "./run-block.ts";
@@ -58,4 +58,17 @@ it("the guide's snippet pauses every master of a Cluster, and its cases of silen
   // A case may pass by chance if its key is on the only master that was paused.
   for (const server of pool.servers)
     expect(await server.command("INFO", "commandstats")).toContain("client|pause");
+});
+
+it("the guide's driver of one line passes the conformance cases on ioredis", async () => {
+  const { createNode } = await runBlock<{ createNode(client: Redis): RedisNode }>(
+    "docs/guides/own-driver.md",
+    "one-line-driver.ts",
+  );
+  await using pool = await startServers(1);
+  const client = new Redis(pool.servers[0]!.url);
+  onTestFinished(() => client.disconnect());
+  const node = createNode(client);
+  for (const { name, run } of conformanceCases)
+    await expect(run(node), name).resolves.toBeUndefined();
 });
