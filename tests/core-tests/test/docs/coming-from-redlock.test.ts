@@ -22,3 +22,12 @@ it.each(["acquire", "restore"])(
     expect(await deployment.run(lease.release())).toBe("released");
   },
 );
+
+it("the call in the table for redlock's `retryCount: 0` throws at once if the lock is taken, as redlock does", async () => {
+  const [, call] = /retryCount: 0.*\| `(.+?)`/.exec(readFileSync(PAGE, "utf8"))!;
+  const takeLock = new Function("redlock", `return redlock.${call}`);
+  const deployment = new Deployment(1);
+  await deployment.run(deployment.redlock().acquire("a"));
+  const refused = deployment.clock.runUntil(takeLock(deployment.redlock()), 100);
+  await expect(refused).rejects.toMatchObject({ code: "RESOURCE_HELD" });
+});
