@@ -20,6 +20,8 @@ const COMMITS = {
   "moved-tombstones": "4f270e2e1f725d8ca33a8a42c9064b397fe72a2b",
   /** Version 0.2.0: the internal members through which a class uses the `Redlock` of another version. */
   "shared-redlock": "a52622c90858989dae2e9b42b5ebf59c6365dae4",
+  /** Version 0.3.0: `outageWaitMs`. */
+  "added-outage-wait": "c57061c23013342234295cd159031619a6006e4e",
 };
 
 export type Release = keyof typeof COMMITS;
