@@ -42,6 +42,7 @@ export class Holding {
   /** Until there is a lease: how long the lock is taken to last. */
   readonly #assumedExpiration: number;
   #isReleased = false;
+  #isLossKnown = false;
 
   /** @param expiration - What the program says, which may be nothing. */
   constructor(servers: ServerList, keys: readonly string[], value: string, expiration = 0) {
@@ -87,8 +88,22 @@ export class Holding {
     return this.#keysExpiration <= Date.now();
   }
 
+  /**
+   * Whether the lease has expired or was found lost, and the program may not know. Always false after a release, and
+   * for a lock without a lease, whose expiration is only assumed.
+   */
+  get hasUnnoticedLoss(): boolean {
+    if (!this.#lease || this.#isReleased || this.#isLossKnown) return false;
+    return this.#lease.notice.loss !== undefined || this.hasExpired;
+  }
+
   get #keysExpiration(): number {
     return this.#lease?.deadline.wallMs ?? this.#assumedExpiration;
+  }
+
+  /** Notes that the program has given up its work after the loss, so it needs no warning. */
+  acknowledgeLoss(): void {
+    this.#isLossKnown = true;
   }
 
   /** Attempts once to extend the lock. */

@@ -22,6 +22,7 @@ import { execute } from "./execute.ts";
 import { type RedlockAbortSignal, Renewal } from "./renewal.ts";
 import { DEFAULTS, type Settings } from "./settings.ts";
 import type { Client, ExecutionResult, ExecutionStats, ScriptClient } from "./stats.ts";
+import { warnOfLoss, warnOfString } from "./warnings.ts";
 
 /** The shortest duration of a lock, in milliseconds. */
 const SHORTEST_MS = 10;
@@ -136,6 +137,7 @@ export class Redlock extends EventEmitter {
     checkDuration("duration", duration);
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const servers = ServerList.of(this, this.clients);
+    warnOfString(servers, resources);
     const coreSettings = toCoreSettings(ttlMs, resolved.driftFactor);
     const attempt = () => Holding.attempt(servers, toKeys(resources), coreSettings);
     const { result, attempts } = await execute(servers, resources, resolved, attempt);
@@ -143,7 +145,7 @@ export class Redlock extends EventEmitter {
   }
 
   /**
-   * Releases a lock. Also resolves if the lock has expired.
+   * Releases a lock. Also resolves if the lock has expired or was lost, and then warns once on the console.
    *
    * @throws ExecutionError if a majority of the servers fails in all attempts.
    */
@@ -153,8 +155,10 @@ export class Redlock extends EventEmitter {
     lock.expiration = 0;
     if (keys.length === 0) return { attempts: [] };
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
+    const { hasUnnoticedLoss } = holding;
     const { attempts } = await execute(servers, keys, resolved, async () => {
       const release = await holding.release(isAnsweredByMajority);
+      if (hasUnnoticedLoss) warnOfLoss(holding, release.votes);
       if (release.isReleased || holding.hasExpired) return release;
       return Failure.of(new QuorumUnreachableError(keys, release.votes, servers.clients.length));
     });
@@ -183,7 +187,8 @@ export class Redlock extends EventEmitter {
 
   /**
    * Runs `routine` under a lock: acquires it, extends it while the routine runs, and releases it in any case. Resolves
-   * with the result of the routine. The signal aborts if the lock is lost.
+   * with the result of the routine. The signal aborts if the lock is lost. If the routine then returns a result,
+   * `using` still resolves with it, and warns once on the console.
    *
    * The lock ends when the routine's promise settles. So read a stream, a response body or a generator inside the
    * routine: if you return it, it is read without the lock.
@@ -224,6 +229,9 @@ export class Redlock extends EventEmitter {
       const holding = Lock.findHolding(lock);
       holding?.servers.nodeGroup.warnings.printIfGenerator(value, holding.keys);
       return value;
+    } catch (error) {
+      if (renewal.signal.aborted) Lock.findHolding(lock)?.acknowledgeLoss();
+      throw error;
     } finally {
       // The lock expires anyway, so this error must not replace the result.
       await renewal.release().catch(() => {});
