@@ -224,6 +224,9 @@ importers:
         specifier: workspace:^
         version: link:../driver
     devDependencies:
+      '@redlatch/connection':
+        specifier: workspace:^
+        version: link:../connection
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
         version: 12.1.0(size-limit@12.1.0(jiti@2.7.0))
@@ -504,6 +507,9 @@ importers:
         specifier: workspace:^
         version: link:../core
     devDependencies:
+      '@redlatch/connection':
+        specifier: workspace:^
+        version: link:../connection
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../../tests/test-servers

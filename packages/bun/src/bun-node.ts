@@ -1,3 +1,4 @@
+import { warnOfRedlockOptions } from "@redlatch/connection";
 import { type OpenConnection, type SupervisedNode, supervisedNode } from "@redlatch/driver";
 import { type BunTlsOptions, requireRedisClient } from "./client.ts";
 import { openConnection } from "./connection.ts";
@@ -59,6 +60,7 @@ export interface BunNodeOptions {
 export function bunNode(url: string | undefined, options: BunNodeOptions = {}): SupervisedNode {
   const RedisClient = requireRedisClient();
   const { href, server, database } = readUrl(url);
+  warnOfRedlockOptions(options);
   const { name = database ? `${server}/${database}` : server, tls, ...common } = options;
   // Without reconnection Bun resends nothing. By default it has no timeout for commands or idle connections.
   const clientOptions = { autoReconnect: false, ...(tls && { tls: resolveTls(tls) }) };

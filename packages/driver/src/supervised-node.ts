@@ -1,4 +1,10 @@
-import { resolveReplication, Supervisor, type UserClient, warnOnce } from "@redlatch/connection";
+import {
+  resolveReplication,
+  Supervisor,
+  type UserClient,
+  warnOfRedlockOptions,
+  warnOnce,
+} from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { findMistake, GuardedConnection } from "./connection.ts";
 import type { OpenConnection } from "./contract.ts";
@@ -87,6 +93,7 @@ export function supervisedNode(
   const replication = resolveReplication(options);
   checkArguments(name, open, ordered);
   warnOfIgnoredOptions(options);
+  warnOfRedlockOptions(options, keyPrefix);
   if (replication && !ordered)
     throw new TypeError(
       "minReplicas does not work with `ordered: false`, as a script and its WAIT could reach different servers: remove it, or use a client with a single connection",

@@ -1,4 +1,10 @@
-import { attach, colocate, resolveReplication, sharedName } from "@redlatch/connection";
+import {
+  attach,
+  colocate,
+  resolveReplication,
+  sharedName,
+  warnOfRedlockOptions,
+} from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { asDriver, type IoredisClient } from "./client.ts";
 import { nodeName, serverAddress } from "./name.ts";
@@ -60,6 +66,8 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
   const userClient = asDriver(client);
   const { name = nodeName(userClient), timeoutMs } = options;
   const replication = resolveReplication(options);
+  // A client without a prefix has "" here, and must not hide a misplaced `keyPrefix: ""`.
+  warnOfRedlockOptions(options, userClient.options.keyPrefix || undefined);
   if (replication && userClient.isCluster && !Array.isArray(userClient.slots))
     throw new TypeError(
       "minReplicas does not work with the Cluster of this ioredis, which hides the masters of its slots: use ioredis 5 or 6, or node-redis",

@@ -143,3 +143,18 @@ it("one warning names the cure if connections are opened while nextTick is faked
   vi.unstubAllGlobals();
   expect(warn.mock.calls).toEqual([[expect.stringContaining('doNotFake: ["nextTick"]')]]);
 });
+
+it("the adapter warns of the option keyPrefix, unless its client has that prefix", () => {
+  using warn = vi
+    .spyOn(console, "warn")
+    .mockReset()
+    .mockImplementation(() => {});
+  const configuration = { keyPrefix: "shop:", timeoutMs: 250 };
+  ioredisNode(new FakeClient(configuration), configuration);
+  expect(warn).not.toHaveBeenCalled();
+  // ioredis gives every client without a prefix an empty one.
+  ioredisNode(new FakeClient({ keyPrefix: "" }), { keyPrefix: "" } as object);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining("adapters ignore the option keyPrefix")],
+  ]);
+});

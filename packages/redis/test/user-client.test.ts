@@ -128,3 +128,18 @@ it("the keyPrefix of a cluster causes a warning, like that of a client", () => {
   nodeRedisNode(Object.assign(new FakeCluster(), { _keyPrefix: "cluster:" }));
   expect(warn.mock.calls).toEqual([[expect.stringContaining('ignore the keyPrefix "cluster:"')]]);
 });
+
+it("the adapter warns of the option keyPrefix, unless its client has that prefix", () => {
+  using warn = vi
+    .spyOn(console, "warn")
+    .mockReset()
+    .mockImplementation(() => {});
+  const configuration = { keyPrefix: "shop:", timeoutMs: 250 };
+  nodeRedisNode(new FakeClient(configuration), configuration);
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("of a node-redis client")]]);
+  warn.mockClear();
+  nodeRedisNode(new FakeClient(), { keyPrefix: "" } as object);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining("adapters ignore the option keyPrefix")],
+  ]);
+});

@@ -1,3 +1,4 @@
+import { warnOfRedlockOptions } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { getHttpClient, linkSyncTokenHeader, type UpstashClient } from "./client.ts";
 import { Database } from "./database.ts";
@@ -54,6 +55,7 @@ export function upstashNode(redis: UpstashClient, options: UpstashNodeOptions = 
     throw new TypeError(
       "minReplicas does not work over HTTP, as WAIT needs a connection: remove it",
     );
+  warnOfRedlockOptions(options);
   const { name = new URL(http.baseUrl).host, timeoutMs = 1_000 } = options;
   linkSyncTokenHeader(http);
   return {
