@@ -11,6 +11,7 @@ import { createLease, type Lease, type LeaseHandle } from "../lease/lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import type { Work } from "../lease/using.ts";
 import { createNodeGroup } from "../nodes/node-group.ts";
+import { warnOfBuiltInOptions } from "../nodes/warnings.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import { trustNodes } from "../quorum/restart-guard.ts";
 import type { OptionalAsyncDisposable } from "../runtime/async-dispose.ts";
@@ -78,6 +79,7 @@ export class Redlock<Fencing extends boolean = boolean> {
     const usingSettings = Object.freeze({ ...settings, autoExtend: options.autoExtend ?? true });
     const events = new RedlockEventEmitter();
     const engine = createEngine(createNodeGroup([...nodes], settings.clock, events));
+    warnOfBuiltInOptions(engine.nodeGroup.warnings, options);
     const state: State = { settings, usingSettings, engine, events, closing: undefined };
     // A Proxy may bind the function only if the property is configurable.
     Object.defineProperty(this, "~state", { value: () => state, configurable: true });
@@ -359,7 +361,10 @@ export class Redlock<Fencing extends boolean = boolean> {
     options: UsingOptions | undefined,
     defaults: Settings = this["~state"]().settings,
   ): Settings {
-    return options === undefined ? defaults : resolveOptions(options, defaults);
+    if (options === undefined) return defaults;
+    const settings = resolveOptions(options, defaults);
+    warnOfBuiltInOptions(this["~state"]().engine.nodeGroup.warnings, options);
+    return settings;
   }
 }
 

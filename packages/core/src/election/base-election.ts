@@ -1,6 +1,6 @@
 import { isRedlockError } from "../base/errors.ts";
 import { Events } from "../base/events.ts";
-import type { Warnings } from "../nodes/warnings.ts";
+import { type Warnings, warnOfBuiltInOptions } from "../nodes/warnings.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { formatValue } from "../runtime/format-value.ts";
@@ -26,6 +26,9 @@ export interface LeaderTerm {
   /** Lets others lead, after the work has ended. Must not reject. */
   leave(): Promise<unknown>;
 }
+
+/** For a signal in place of a constructor's options, which have no `signal`. */
+export const SIGNAL_ADVICE = "to stop the election, call run(work, { signal })";
 
 /** What an election needs besides its options. */
 export interface ElectionEnvironment {
@@ -96,11 +99,12 @@ export abstract class BaseElection {
    * @throws Error if `run` was already called on this object.
    * @throws TypeError if `work` is not a function.
    */
-  async run(
-    work: LeaderWork,
-    { signal, once = false, ...unknown }: RunOptions = {},
-  ): Promise<void> {
-    this.#environment.warnings.printUnknown("run", unknown, "signal, once");
+  async run(work: LeaderWork, options: RunOptions = {}): Promise<void> {
+    const { signal, once = false, ...unknown } = options;
+    const { warnings } = this.#environment;
+    // A controller or a request in place of the options works here, because its `signal` has been read.
+    if (!signal) warnOfBuiltInOptions(warnings, options);
+    warnings.printUnknown("run", unknown, "signal, once");
     if (typeof work !== "function") {
       throw new TypeError(`work must be a function, got ${formatValue(work)}`);
     }

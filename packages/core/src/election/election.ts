@@ -6,11 +6,11 @@ import type { Redlock } from "../api/redlock.ts";
 import { isRedlockError } from "../base/errors.ts";
 import { checkGuarded, type Settings } from "../base/settings.ts";
 import { normalizeResources } from "../base/validate.ts";
-import { Warnings } from "../nodes/warnings.ts";
+import { Warnings, warnOfBuiltInOptions } from "../nodes/warnings.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
 import { MAX_GROWTH } from "../waiting/backoff.ts";
-import { BaseElection } from "./base-election.ts";
+import { BaseElection, SIGNAL_ADVICE } from "./base-election.ts";
 import {
   type ElectionOptions,
   type ElectionSettings,
@@ -72,6 +72,7 @@ export class Election extends BaseElection {
   /** The work that `close` waits for. */
   readonly #runningWork: WaitGroup;
   readonly #settings: ElectionSettings;
+  readonly #warnings: Warnings;
   /** The signal of the Redlock, for calls without one. */
   readonly #signal: AbortSignal | undefined;
 
@@ -90,15 +91,19 @@ export class Election extends BaseElection {
     const { activeWaits, nodeGroup } = engine;
     const isLossHeard = (): boolean => nodeGroup.events.isHeard("lost");
     const warnings = new Warnings(nodeGroup.warnings.isOn);
+    warnOfBuiltInOptions(warnings, options, SIGNAL_ADVICE);
     super({ clock, random, warnings, activeWaits, periodMs: own.retryPeriodMs, isLossHeard }, own);
     this.name = resource;
     this.#runningWork = engine.runningWork;
     this.#redlock = redlock;
     this.#settings = own;
+    this.#warnings = warnings;
     this.#signal = settings.signal;
   }
 
   override run(work: LeaderWork, options: RunOptions = {}): Promise<void> {
+    // The base class sees only a copy of the options.
+    if (!options.signal) warnOfBuiltInOptions(this.#warnings, options);
     const signal = options.signal ?? this.#signal;
     return this.#runningWork.track(super.run(work, { ...options, signal }));
   }

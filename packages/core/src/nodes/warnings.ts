@@ -2,6 +2,7 @@ import { quoteNames } from "../base/errors.ts";
 import type { FailedVote } from "../base/vote.ts";
 import { type Clock, systemClock } from "../runtime/clock.ts";
 import { isGenerator } from "../runtime/is-generator.ts";
+import { readTag } from "../runtime/read-tag.ts";
 
 /** Prints what a program would otherwise never learn, once for each subject. */
 export class Warnings {
@@ -48,3 +49,16 @@ export class Warnings {
 
 /** In simulated time nobody reads the console. */
 export const createWarnings = (clock: Clock): Warnings => new Warnings(clock === systemClock);
+
+// The following checks are not methods, because the `Warnings` of a Redlock may come from an older version.
+
+/** A signal, a controller, a request or a promise has no properties of its own, so it passes for empty options. */
+export function warnOfBuiltInOptions(
+  warnings: Warnings,
+  options: object,
+  advice = "pass a plain object, such as { signal }",
+): void {
+  const tag = readTag(options);
+  if (tag === undefined || Object.keys(options).length > 0) return;
+  warnings.print("options", `the ${tag} in place of the options is ignored: ${advice}`);
+}

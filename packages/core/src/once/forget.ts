@@ -2,6 +2,7 @@ import type { Redlock } from "../api/redlock.ts";
 import type { CallOptions } from "../base/options.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
+import { warnOfBuiltInOptions } from "../nodes/warnings.ts";
 import {
   emitFailure,
   emitHit,
@@ -54,7 +55,9 @@ export async function forget(
   const { value, ...callOptions } = { ...options };
   const matches = "value" in Object(options) ? matchValue(value) : undefined;
   const call = openCall("forget", redlock, key, callOptions);
-  const { lock, settings, shared } = call;
+  const { engine, lock, settings, shared } = call;
+  // The Redlock has seen only a copy of the options.
+  if (options) warnOfBuiltInOptions(engine.nodeGroup.warnings, options);
   try {
     for (let tries = 0; tries < STORE_TRIES; tries++) {
       const lease = await acquire(call, tries === 0 ? settings : retrySettings(call), matches);

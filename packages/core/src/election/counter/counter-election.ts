@@ -3,9 +3,9 @@ import { checkNodes, type RedisNode } from "../../base/redis-node.ts";
 import { normalizeResources } from "../../base/validate.ts";
 import { keyValue } from "../../base/vote.ts";
 import { COUNTER_ELECTION_READ_LEADER } from "../../lua/scripts.generated.ts";
-import { createWarnings, type Warnings } from "../../nodes/warnings.ts";
+import { createWarnings, type Warnings, warnOfBuiltInOptions } from "../../nodes/warnings.ts";
 import type { CancellableWait } from "../../waiting/cancellable-wait.ts";
-import { BaseElection } from "../base-election.ts";
+import { BaseElection, SIGNAL_ADVICE } from "../base-election.ts";
 import type { Leader } from "../election-types.ts";
 import { CounterNode } from "./counter-node.ts";
 import {
@@ -63,6 +63,7 @@ export class CounterElection extends BaseElection {
     const settings = resolveCounter(options);
     const { clock, random, retryPeriodMs } = settings;
     const warnings = createWarnings(clock);
+    warnOfBuiltInOptions(warnings, options, SIGNAL_ADVICE);
     super({ clock, random, warnings, periodMs: retryPeriodMs }, settings);
     this.name = name;
     this.#node = node;

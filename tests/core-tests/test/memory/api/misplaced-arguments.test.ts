@@ -1,0 +1,138 @@
+import {
+  CounterElection,
+  Election,
+  forget,
+  ReadWriteLock,
+  Redlock,
+  Semaphore,
+} from "@redlatch/core";
+import { reentrant } from "@redlatch/reentrant";
+import { memoryNode } from "@redlatch/testing";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+
+let redlock: Redlock;
+const warn = vi.spyOn(console, "warn");
+
+beforeEach(() => {
+  // A Redlock with a virtual clock prints nothing.
+  vi.useFakeTimers();
+  warn.mockReset().mockImplementation(() => {});
+  redlock = new Redlock([memoryNode()]);
+});
+
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+const work = (): void => {};
+
+const isIgnored = (kind: string) => [
+  expect.stringContaining(`the ${kind} in place of the options is ignored`),
+];
+
+/** Like the configuration objects that refuse to read a property which they lack. */
+const createStrictProxy = <Target extends object>(target: Target): Target =>
+  new Proxy(target, {
+    get(_, key) {
+      if (!(key in target)) throw new Error("no such property");
+      return Reflect.get(target, key);
+    },
+    has(_, key) {
+      if (typeof key === "symbol") throw new Error("no such property");
+      return key in target;
+    },
+  });
+
+describe.each<[string, (options: object, name: string) => unknown]>([
+  ["acquire", (options, name) => redlock.acquire(name, options)],
+  ["tryAcquire", (options, name) => redlock.tryAcquire(name, options)],
+  ["using", (options, name) => redlock.using(name, options, work)],
+  ["tryUsing", (options, name) => redlock.tryUsing(name, work, options)],
+  [
+    "restore",
+    async (options, name) => redlock.restore((await redlock.acquire(name)).handOver(), options),
+  ],
+  ["forget", (options, name) => forget(redlock, name, options)],
+  ["a semaphore's call", (options, name) => new Semaphore(redlock, name, 2).acquire(options)],
+  ["a semaphore's constructor", (options, name) => new Semaphore(redlock, name, 2, options)],
+  ["a read lock", (options, name) => new ReadWriteLock(redlock, name).read.using(options, work)],
+  ["reentrant", (options, name) => reentrant(redlock).using(name, options, work)],
+  [
+    "a nested call",
+    (options, name) =>
+      reentrant(redlock).using(name, () => reentrant(redlock).using(name, options, work)),
+  ],
+])("%s", (method, call) => {
+  it(`${method} warns once of a signal in place of its options, and still succeeds`, async () => {
+    for (const name of ["a", "b"]) await call(AbortSignal.abort(), name);
+    expect(warn.mock.calls).toEqual([isIgnored("AbortSignal")]);
+  });
+
+  it(`${method} does not warn of real options, even behind a Proxy that throws`, async () => {
+    const { signal } = new AbortController();
+    const withTag = { [Symbol.toStringTag]: "Module", signal };
+    const strict = createStrictProxy({ waitMs: undefined, fencing: undefined });
+    const all = [{}, { signal }, Object.create(null), withTag, strict];
+    for (const [index, options] of all.entries()) await call(options, `lock ${index}`);
+    expect(warn).not.toHaveBeenCalled();
+  });
+});
+
+it.each([
+  ["AbortController", new AbortController()],
+  ["Request", new Request("http://127.0.0.1/")],
+  ["Promise", Promise.resolve({})],
+])("the warning names the %s that stands in place of the options", async (kind, options) => {
+  await redlock.using("a", options as object, work);
+  expect(warn.mock.calls).toEqual([isIgnored(kind)]);
+});
+
+it("the constructor of a Redlock warns of a signal in place of its options", () => {
+  new Redlock([memoryNode()], AbortSignal.abort() as object);
+  expect(warn.mock.calls).toEqual([isIgnored("AbortSignal")]);
+});
+
+describe.each<[string, (options?: object) => Election | CounterElection]>([
+  ["an Election", (options) => new Election(redlock, "a", options)],
+  [
+    "an Election whose Redlock has a signal",
+    (options) => {
+      const { signal } = new AbortController();
+      return new Election(new Redlock([memoryNode()], { signal }), "a", options);
+    },
+  ],
+  ["a CounterElection", (options) => new CounterElection(memoryNode(), "a", options)],
+])("%s", (kind, create) => {
+  it(`${kind} warns once if run gets a signal in place of its options`, async () => {
+    const election = create();
+    const fail = () => Promise.reject(new Error("elected"));
+    for (const _ of [1, 2]) {
+      const running = election.run(fail, AbortSignal.abort() as object);
+      await Promise.all([
+        expect(running).rejects.toThrow("elected"),
+        vi.advanceTimersByTimeAsync(120_000),
+      ]);
+    }
+    expect(warn.mock.calls).toEqual([isIgnored("AbortSignal")]);
+  });
+
+  it(`${kind} obeys a controller in place of the options of run, without a warning`, async () => {
+    const controller = new AbortController();
+    controller.abort();
+    await create().run(work, controller);
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  it(`${kind} takes a signal of null as none`, async () => {
+    const lead = vi.fn();
+    const running = create().run(lead, createStrictProxy({ signal: null, once: true }) as object);
+    await Promise.all([running, vi.advanceTimersByTimeAsync(120_000)]);
+    expect(lead).toHaveBeenCalledOnce();
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  it(`the constructor of ${kind} says that a signal belongs to run`, () => {
+    create(AbortSignal.abort());
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("call run(work, { signal })")]]);
+  });
+});
