@@ -22,7 +22,7 @@ import { execute } from "./execute.ts";
 import { type RedlockAbortSignal, Renewal } from "./renewal.ts";
 import { DEFAULTS, type Settings } from "./settings.ts";
 import type { Client, ExecutionResult, ExecutionStats, ScriptClient } from "./stats.ts";
-import { warnOfLoss, warnOfString } from "./warnings.ts";
+import { warnOfIgnoredRoutine, warnOfLoss, warnOfString } from "./warnings.ts";
 
 /** The shortest duration of a lock, in milliseconds. */
 const SHORTEST_MS = 10;
@@ -126,10 +126,12 @@ export class Redlock extends EventEmitter {
    * @throws ExecutionError if all attempts fail. If somebody else holds the lock, it is also a ResourceLockedError.
    * @throws RangeError if `duration` is 0 or less.
    */
+  acquire(resources: string[], duration: number, settings?: Partial<Settings>): Promise<Lock>;
   async acquire(
     resources: string[],
     duration: number,
     settings?: Partial<Settings>,
+    ignoredRoutine?: unknown,
   ): Promise<Lock> {
     const ttlMs = toTtlMs(duration);
     if (resources.length === 0) return new Lock(this, resources, "", [], Date.now() + ttlMs);
@@ -138,6 +140,7 @@ export class Redlock extends EventEmitter {
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
     const servers = ServerList.of(this, this.clients);
     warnOfString(servers, resources);
+    warnOfIgnoredRoutine(servers, ignoredRoutine ?? settings);
     const coreSettings = toCoreSettings(ttlMs, resolved.driftFactor);
     const attempt = () => Holding.attempt(servers, toKeys(resources), coreSettings);
     const { result, attempts } = await execute(servers, resources, resolved, attempt);

@@ -26,3 +26,12 @@ export function warnOfString({ nodeGroup }: ServerList, resources: unknown): voi
     `redlock takes an array of resources, and locks each letter of the string ${name}: pass [${name}]`,
   );
 }
+
+/** Like `redlock`, `acquire` never calls a function, although its arguments look like those of `using`. */
+export function warnOfIgnoredRoutine({ nodeGroup }: ServerList, lastArgument: unknown): void {
+  if (typeof lastArgument !== "function") return;
+  nodeGroup.warnings.print(
+    "acquire",
+    "acquire() ignores the function that you have passed, and resolves with a lock that you have to release. Only using runs a routine under a lock",
+  );
+}

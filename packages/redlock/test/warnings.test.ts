@@ -117,3 +117,14 @@ it.each<[string, (name: string[]) => Promise<unknown>]>([
     [expect.stringContaining('locks each letter of the string "job": pass ["job"]')],
   ]);
 });
+
+it.each<[string, (name: string, routine: () => void) => Promise<Lock>]>([
+  ["in place of", (name, routine) => redlock.acquire([name], 1_000, routine as object)],
+  // @ts-expect-error The types refuse this mistake.
+  ["after", (name, routine) => redlock.acquire([name], 1_000, {}, routine)],
+])("acquire warns once of a routine %s its settings", async (_, call) => {
+  const routine = vi.fn();
+  for (const name of ["a", "b"]) await finish(call(name, routine));
+  expect(routine).not.toHaveBeenCalled();
+  expect(warn.mock.calls).toEqual([[expect.stringContaining("acquire() ignores the function")]]);
+});

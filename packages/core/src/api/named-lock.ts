@@ -17,6 +17,7 @@ import {
   type TryArguments,
   type TryUsingResult,
   warnOfIgnoredWait,
+  warnOfIgnoredWork,
 } from "./calls.ts";
 import type { Redlock } from "./redlock.ts";
 
@@ -70,10 +71,15 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
    *
    * @throws everything that {@link Redlock.acquire} throws.
    */
+  acquire<Fenced extends Fencing = Fencing>(
+    options?: CallOptions<Fenced> & OwnOptions,
+  ): Promise<Lease<NoInfer<Fenced>>>;
   async acquire<Fenced extends Fencing = Fencing>(
     options?: CallOptions<Fenced> & OwnOptions,
+    ignoredWork?: unknown,
   ): Promise<Lease<NoInfer<Fenced>>> {
     const { engine, settings, kind } = this.#open(options);
+    warnOfIgnoredWork(engine, "acquire", ignoredWork);
     return createLease(await kind(engine, settings));
   }
 
@@ -84,11 +90,16 @@ export class NamedLock<Fencing extends boolean = boolean, OwnOptions = unknown> 
    *
    * @throws everything that {@link Redlock.tryAcquire} throws.
    */
+  tryAcquire<Fenced extends Fencing = Fencing>(
+    options?: CallOptions<Fenced> & OwnOptions,
+  ): Promise<Lease<NoInfer<Fenced>> | null>;
   async tryAcquire<Fenced extends Fencing = Fencing>(
     options?: CallOptions<Fenced> & OwnOptions,
+    ignoredWork?: unknown,
   ): Promise<Lease<NoInfer<Fenced>> | null> {
     const { engine, settings, kind } = this.#open(options);
     warnOfIgnoredWait(engine, options);
+    warnOfIgnoredWork(engine, "tryAcquire", ignoredWork);
     return await leaseOrNull(this.#acquireIfFree(engine, settings, kind));
   }
 

@@ -26,6 +26,7 @@ import {
   type TryArguments,
   type TryUsingResult,
   warnOfIgnoredWait,
+  warnOfIgnoredWork,
 } from "./calls.ts";
 import { forceRelease } from "./force-release.ts";
 import { type Inspection, inspect } from "./inspect.ts";
@@ -95,12 +96,19 @@ export class Redlock<Fencing extends boolean = boolean> {
    * @throws the signal's own reason if you abort the call.
    * @throws TypeError or RangeError for wrong resources or options, before anything is sent.
    */
+  acquire<Fenced extends boolean = Fencing>(
+    resource: string | readonly string[],
+    options?: CallOptions<Fenced>,
+  ): Promise<Lease<NoInfer<Fenced>>>;
   async acquire<Fenced extends boolean = Fencing>(
     resource: string | readonly string[],
     options?: CallOptions<Fenced>,
+    ignoredWork?: unknown,
   ): Promise<Lease<NoInfer<Fenced>>> {
+    const state = this["~state"]();
     const settings = this["~resolve"](options);
-    return createLease(await acquireMutex(this["~state"](), resource, settings));
+    warnOfIgnoredWork(state.engine, "acquire", ignoredWork);
+    return createLease(await acquireMutex(state, resource, settings));
   }
 
   /**
@@ -117,13 +125,19 @@ export class Redlock<Fencing extends boolean = boolean> {
    * @throws the signal's own reason if you abort the call.
    * @throws TypeError or RangeError for wrong resources or options, before anything is sent.
    */
+  tryAcquire<Fenced extends boolean = Fencing>(
+    resource: string | readonly string[],
+    options?: CallOptions<Fenced>,
+  ): Promise<Lease<NoInfer<Fenced>> | null>;
   async tryAcquire<Fenced extends boolean = Fencing>(
     resource: string | readonly string[],
     options?: CallOptions<Fenced>,
+    ignoredWork?: unknown,
   ): Promise<Lease<NoInfer<Fenced>> | null> {
     const state = this["~state"]();
     const settings = this["~resolve"](options);
     warnOfIgnoredWait(state.engine, options);
+    warnOfIgnoredWork(state.engine, "tryAcquire", ignoredWork);
     return await leaseOrNull(acquireMutexIfFree(state, resource, settings));
   }
 
@@ -237,13 +251,19 @@ export class Redlock<Fencing extends boolean = boolean> {
    *   again.
    * @throws TypeError if `handle` is no handle, or has no fencing token although `fencing` is set.
    */
+  restore<Fenced extends boolean = Fencing>(
+    handle: LeaseHandle,
+    options?: CallOptions<Fenced>,
+  ): Promise<Lease<NoInfer<Fenced>>>;
   async restore<Fenced extends boolean = Fencing>(
     handle: LeaseHandle,
     options: CallOptions<Fenced> = {},
+    ignoredWork?: unknown,
   ): Promise<Lease<NoInfer<Fenced>>> {
     checkHandle(handle);
     const state = this["~state"]();
     const settings = this["~resolve"](options, { ...state.settings, ttlMs: handle.ttlMs });
+    warnOfIgnoredWork(state.engine, "restore", ignoredWork);
     return createLease(await restore(openEngine(state), settings, handle));
   }
 

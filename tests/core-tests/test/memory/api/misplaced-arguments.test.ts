@@ -2,6 +2,7 @@ import {
   CounterElection,
   Election,
   forget,
+  type NamedLock,
   ReadWriteLock,
   Redlock,
   Semaphore,
@@ -135,4 +136,44 @@ describe.each<[string, (options?: object) => Election | CounterElection]>([
     create(AbortSignal.abort());
     expect(warn.mock.calls).toEqual([[expect.stringContaining("call run(work, { signal })")]]);
   });
+});
+
+const ignoresWork = (method: string) => [
+  expect.stringContaining(`${method}() ignores the function that you have passed`),
+];
+
+describe.each(["acquire", "tryAcquire"] as const)("%s", (method) => {
+  it(`${method} of a Redlock warns once of work after its options, and returns the lease`, async () => {
+    const ignored = vi.fn();
+    for (const name of ["a", "b"]) {
+      // @ts-expect-error The types refuse this mistake.
+      const lease = await redlock[method](name, { ttlMs: 5_000 }, ignored);
+      expect(lease?.isHeld()).toBe(true);
+    }
+    expect(ignored).not.toHaveBeenCalled();
+    expect(warn.mock.calls).toEqual([ignoresWork(method)]);
+  });
+
+  it.each<[string, () => NamedLock]>([
+    ["a semaphore", () => new Semaphore(redlock, "a", 2)],
+    ["a read lock", () => new ReadWriteLock(redlock, "a").read],
+    ["a write lock", () => new ReadWriteLock(redlock, "a").write],
+  ])(`${method} of %s warns of work after its options`, async (_, create) => {
+    // @ts-expect-error The types refuse this mistake.
+    await create()[method]({ ttlMs: 5_000 }, work);
+    expect(warn.mock.calls).toEqual([ignoresWork(method)]);
+  });
+
+  it(`${method} does not warn of the further arguments that map passes`, async () => {
+    const semaphore = new Semaphore(redlock, "a", 2);
+    await Promise.all([{ ttlMs: 5_000 }, {}].map(semaphore[method], semaphore));
+    expect(warn).not.toHaveBeenCalled();
+  });
+});
+
+it("restore warns of work after its options", async () => {
+  const handle = (await redlock.acquire("a")).handOver();
+  // @ts-expect-error The types refuse this mistake.
+  await redlock.restore(handle, {}, work);
+  expect(warn.mock.calls).toEqual([ignoresWork("restore")]);
 });
