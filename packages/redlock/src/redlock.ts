@@ -4,6 +4,7 @@ import {
   QuorumUnreachableError,
   removePassword,
   type Tally,
+  warnOfLazyValue,
 } from "@redlatch/core/internal";
 import {
   type CallScript,
@@ -230,7 +231,7 @@ export class Redlock extends EventEmitter {
     try {
       const value = await routine(renewal.signal);
       const holding = Lock.findHolding(lock);
-      holding?.servers.nodeGroup.warnings.printIfGenerator(value, holding.keys);
+      if (holding) warnOfLazyValue(holding.servers.nodeGroup.warnings, value, holding.keys);
       return value;
     } catch (error) {
       if (renewal.signal.aborted) Lock.findHolding(lock)?.acknowledgeLoss();

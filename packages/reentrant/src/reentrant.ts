@@ -15,7 +15,7 @@ import {
   passOnWatching,
   peekRemainingMs,
   peekSignal,
-  warnIfGenerator,
+  warnIfLazy,
 } from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
 import { anySignal, throwIfAborted } from "./signals.ts";
@@ -171,7 +171,7 @@ class Reentrant {
     const context = new Map([...inherit(this.#contexts.getStore() ?? NO_HOLDS), ...holds]);
     try {
       const value = await this.#contexts.run(context, work, lease);
-      warnIfGenerator(lease, value, holds.keys());
+      warnIfLazy(lease, value, holds.keys());
       return value;
     } finally {
       scope.end();

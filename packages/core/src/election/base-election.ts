@@ -4,7 +4,7 @@ import { type Warnings, warnOfBuiltInOptions } from "../nodes/warnings.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { formatValue } from "../runtime/format-value.ts";
-import { isGenerator } from "../runtime/is-generator.ts";
+import { findLazyKind } from "../runtime/lazy-value.ts";
 import type { Random } from "../runtime/random.ts";
 import { type ActiveWaits, CancellableWait } from "../waiting/cancellable-wait.ts";
 import type {
@@ -231,7 +231,7 @@ export abstract class BaseElection {
       // The caller may have aborted just now.
       if (ended.aborted) return;
       const value = await work(leadership);
-      this.#warnIfGenerator(value);
+      this.#warnIfLazy(value);
     } catch (error) {
       if (!isStop(error, ended)) throw error;
     } finally {
@@ -246,12 +246,13 @@ export abstract class BaseElection {
     }
   }
 
-  /** `run` discards the value of the work, so nobody would notice that a generator's body never starts. */
-  #warnIfGenerator(value: unknown): void {
-    if (!isGenerator(value)) return;
+  /** `run` discards the value of the work, so nobody would notice that a generator or an Observable never starts. */
+  #warnIfLazy(value: unknown): void {
+    const kind = findLazyKind(value);
+    if (!kind) return;
     this.#environment.warnings.print(
-      "generator of a leader",
-      "the leader's work has returned a generator, which run() does not read. The term ends when the work returns: read the generator inside the work, for example with for await",
+      `${kind.name} of a leader`,
+      `the leader's work has returned ${kind.name}, which run() does not read. The term ends when the work returns: ${kind.advice}`,
     );
   }
 

@@ -1,3 +1,4 @@
+import { warnOfLazyValue } from "../nodes/warnings.ts";
 import { onAbort } from "../runtime/abort-listener.ts";
 import { Lease } from "./lease.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -22,7 +23,7 @@ export async function useLease<Value, Fencing extends boolean>(
   let value: Value;
   try {
     value = await work(new Lease(leaseState));
-    leaseState.nodeGroup.warnings.printIfGenerator(value, leaseState.resources);
+    warnOfLazyValue(leaseState.nodeGroup.warnings, value, leaseState.resources);
   } finally {
     removeListener?.();
     if (leaseState.status() === "ended") leaseState.expire();

@@ -1,7 +1,7 @@
 import { quoteNames } from "../base/errors.ts";
 import type { FailedVote } from "../base/vote.ts";
 import { type Clock, systemClock } from "../runtime/clock.ts";
-import { isGenerator } from "../runtime/is-generator.ts";
+import { findLazyKind } from "../runtime/lazy-value.ts";
 import { readTag } from "../runtime/read-tag.ts";
 
 /** Prints what a program would otherwise never learn, once for each subject. */
@@ -28,13 +28,9 @@ export class Warnings {
     if (name) this.print(method, `${method}() ignores the option ${name}: it has only ${known}`);
   }
 
-  /** Checks what work has returned. A generator's body runs only when it is read, which is after the release. */
+  /** `reentrant` and older versions of the core call {@link warnOfLazyValue} by this name. */
   printIfGenerator(value: unknown, resources: Iterable<string>): void {
-    if (!isGenerator(value)) return;
-    this.print(
-      "generator",
-      `the work for ${quoteNames([...resources])} has returned a generator. The lock ends when the work returns, so it does not protect the generator's body: read the generator inside the work, for example with for await`,
-    );
+    warnOfLazyValue(this, value, resources);
   }
 
   /** Adapters handle their driver's errors, so a program would otherwise wait for its lock without a word. */
@@ -61,4 +57,18 @@ export function warnOfBuiltInOptions(
   const tag = readTag(options);
   if (tag === undefined || Object.keys(options).length > 0) return;
   warnings.print("options", `the ${tag} in place of the options is ignored: ${advice}`);
+}
+
+/** Checks what work has returned. A generator or an Observable runs only when it is read, after the release. */
+export function warnOfLazyValue(
+  warnings: Warnings,
+  value: unknown,
+  resources: Iterable<string>,
+): void {
+  const kind = findLazyKind(value);
+  if (!kind) return;
+  warnings.print(
+    kind.name,
+    `the work for ${quoteNames([...resources])} has returned ${kind.name}. The lock ends when the work returns, so it does not protect ${kind.delayed}: ${kind.advice}`,
+  );
 }

@@ -1,6 +1,7 @@
 import { ResultNotStoredError } from "../base/errors.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import { useLease, type Work } from "../lease/using.ts";
+import { warnOfLazyValue } from "../nodes/warnings.ts";
 import { type OnceCall, retrySettings, STORE_TRIES } from "./once-call.ts";
 import { type PreparedResult, prepareResult, type StoreOptions } from "./prepare-result.ts";
 
@@ -26,7 +27,7 @@ export async function runWork<Value>(
   try {
     const proposed = await useLease(lease, async (held: Parameters<typeof work>[0]) => {
       returned = { value: await work(held) };
-      engine.nodeGroup.warnings.printIfGenerator(returned.value, lock.resources);
+      warnOfLazyValue(engine.nodeGroup.warnings, returned.value, lock.resources);
       lease.notice.throwIfSeen();
       const { payload, untilMs } = prepareResult(call, options, returned.value);
       proposal = { payload, untilMs, tokens: [lock.propose(lease, { payload, untilMs })] };

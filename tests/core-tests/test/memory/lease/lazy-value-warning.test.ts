@@ -3,7 +3,7 @@ import { runInNewContext } from "node:vm";
 import { CounterElection, Election, once, ReadWriteLock, Redlock, Semaphore } from "@redlatch/core";
 import { reentrant } from "@redlatch/reentrant";
 import { memoryNode } from "@redlatch/testing";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { createLock, KINDS } from "../deployment.ts";
 
 const WARNING = [expect.stringMatching(/"a" has returned a generator.* inside the work/)];
@@ -29,6 +29,12 @@ function* rows() {
 async function* asyncRows() {
   yield 1;
 }
+
+/** Has the members by which RxJS recognises an Observable. */
+const createObservable = (mark: string | symbol = "@@observable") => ({
+  [mark]() {},
+  subscribe() {},
+});
 
 function refuse(): never {
   throw new Error("no such property");
@@ -88,7 +94,54 @@ it.each([
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/leader's work .* a generator/)]]);
 });
 
+it.each<[string, (work: () => unknown) => Promise<unknown>]>([
+  ["using", (work) => redlock.using("a", work)],
+  ["tryUsing", (work) => redlock.tryUsing("a", work)],
+  ["a semaphore", (work) => new Semaphore(redlock, "a", 2).using(work)],
+  ["a read lock", (work) => new ReadWriteLock(redlock, "a").read.using(work)],
+  ["once", (work) => once<unknown>(redlock, "a", { keepMs: 1_000 }, work).catch(() => {})],
+  [
+    "a nested call",
+    (work) =>
+      reentrant(redlock).using("a", () =>
+        reentrant(redlock)
+          .using("a", work)
+          .then(() => {}),
+      ),
+  ],
+])("%s warns once of an Observable, which would run without the lock", async (_, call) => {
+  await call(() => createObservable());
+  await call(async () => createObservable());
+  const warnings = warn.mock.calls.flat().filter((text) => text.includes("an Observable"));
+  expect(warnings).toEqual([expect.stringMatching(/a.*" has returned an Obs.*lastValueFrom/)]);
+});
+
+it("using recognises both marks of an Observable if a polyfill has defined Symbol.observable", async () => {
+  const observable = Symbol("observable");
+  Reflect.set(Symbol, "observable", observable);
+  onTestFinished(() => void Reflect.deleteProperty(Symbol, "observable"));
+  for (const mark of [observable, "@@observable"])
+    await new Redlock([memoryNode()]).using("a", () => createObservable(mark));
+  expect(warn).toHaveBeenCalledTimes(2);
+});
+
+it.each([
+  ["an Election", () => new Election(redlock, "a")],
+  ["a CounterElection", () => new CounterElection(memoryNode(), "a")],
+])("%s warns if the leader's work returns an Observable", async (_, create) => {
+  const running = create().run(() => createObservable(), { once: true });
+  await Promise.all([running, vi.advanceTimersByTimeAsync(120_000)]);
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/leader's work .* an Observable/)]]);
+});
+
 it.each<[string, () => unknown]>([
+  ["a Subject", () => ({ ...createObservable(), next() {} })],
+  ["a store of Redux", () => ({ ...createObservable(), dispatch() {}, getState() {} })],
+  ["a store without dispatch", () => ({ ...createObservable(), getState() {} })],
+  ["an actor of XState", () => ({ ...createObservable(), getSnapshot() {} })],
+  ["a Redis client, which can subscribe", () => ({ subscribe() {} })],
+  ["a Proxy that has every property", () => new Proxy({}, { has: () => true })],
+  ["a Proxy that does not say what it has", () => new Proxy({}, { has: refuse })],
   ["undefined", () => undefined],
   ["null", () => null],
   ["a string", () => "Generator"],

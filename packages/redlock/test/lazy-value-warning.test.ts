@@ -15,3 +15,11 @@ it("using warns once if its routine returns a generator, and not if the routine 
     expect([...(await redlock.using([name], 5_000, async () => rows()))]).toEqual([1]);
   expect(warn.mock.calls).toEqual([[expect.stringContaining('"a" has returned a generator')]]);
 });
+
+it("using warns if its routine returns an Observable", async () => {
+  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  const grant = async () => 1;
+  const redlock = new Redlock([{ eval: grant, evalsha: grant }]);
+  await redlock.using(["a"], 5_000, async () => ({ "@@observable"() {}, subscribe() {} }));
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('"a" has returned an Observable')]]);
+});
