@@ -23,7 +23,7 @@ export function warnOfIgnoredWait({ nodeGroup }: Engine, options: UsingOptions |
   if (options?.waitMs)
     nodeGroup.warnings.print(
       "waitMs",
-      "tryAcquire and tryUsing ignore waitMs: to wait, call acquire or using",
+      "tryAcquire and tryUsing ignore waitMs: to wait for a holder, call acquire or using. To wait for Redis, set outageWaitMs",
     );
 }
 

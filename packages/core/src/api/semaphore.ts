@@ -1,7 +1,7 @@
 import type { ReleaseOutcome } from "../base/events.ts";
 import { MOST_PERMITS } from "../base/key-names.ts";
 import type { UsingOptions } from "../base/options.ts";
-import { checkOption, type Rule } from "../base/validate.ts";
+import { checkOption, isAllowed, type Rule } from "../base/validate.ts";
 import { Limit } from "../primitives/permit/limit.ts";
 import { createPermit, permitResource } from "../primitives/permit/permit.ts";
 import { acquirePermits } from "../primitives/permit/permit-turn.ts";
@@ -90,6 +90,7 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
       (engine, settings, policy) =>
         acquirePermits(engine, limit, weight, settings, policy);
     super(redlock, name, withWeight(1), defaults, (given: UsingOptions & PermitOptions) => {
+      refuseBareWeight(given, limit);
       if (!("weight" in Object(given))) return undefined;
       const { weight = 1, ...options } = given;
       checkOption("weight", weight, PERMITS);
@@ -162,4 +163,13 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
       permitResource(this.name, permit),
     );
   }
+}
+
+/**
+ * In other libraries, `acquire(2)` takes two permits. A number above the limit is more likely a duration, and gets the
+ * usual error, which advises `ttlMs`.
+ */
+function refuseBareWeight(options: unknown, { permits }: Limit): void {
+  if (typeof options === "number" && isAllowed(options, PERMITS) && options <= permits)
+    throw new TypeError(`options must be an object, got ${options}: use { weight: ${options} }`);
 }
