@@ -1,7 +1,14 @@
 import { describe, expect, it, vi } from "vitest";
-import { Mutex } from "../../redis-semaphore/src/index.ts";
+import {
+  type Lock,
+  type LockOptions,
+  Mutex,
+  RedlockMutex,
+  Semaphore,
+} from "../../redis-semaphore/src/index.ts";
 import Redlock5 from "../../redlock/src/index.ts";
 import { ours as Redlock4 } from "../../redlock-4/test/packages.ts";
+import { MemoryClient } from "./memory-client.ts";
 import { subjects } from "./subjects.ts";
 
 /** A client that grants everything. */
@@ -40,13 +47,28 @@ describe.each([0, -1])("%i ms", (ms) => {
     }
   });
 
-  it(`with a lockTimeout of ${ms}, an external mutex can be released but not taken over`, async () => {
+  it(`with a lockTimeout of ${ms}, an external mutex can be released`, async () => {
     const { run, client } = createClient();
     const options = { lockTimeout: ms, identifier: "theirs", acquiredExternally: true } as const;
     const mutex = new Mutex(client, "a", options);
-    await expect(mutex.tryAcquire()).rejects.toThrow(refusal("lockTimeout", ms));
     await mutex.release();
     expect(run.mock.calls).toEqual([expect.arrayContaining(["mutex:a", "theirs"])]);
+  });
+
+  it.each<[string, (client: MemoryClient, options: LockOptions) => Lock]>([
+    ["a mutex", (client, options) => new Mutex(client, "a", options)],
+    ["a RedlockMutex", (client, options) => new RedlockMutex([client], "a", options)],
+    ["a semaphore", (client, options) => new Semaphore(client, "a", 1, options)],
+  ])(`taking %s over with a lockTimeout of ${ms} ends it`, async (_, create) => {
+    const client = new MemoryClient();
+    const running = create(client, { lockTimeout: 600_000 });
+    await running.acquire();
+    const { identifier } = running;
+    await create(client, { lockTimeout: ms, identifier, acquiredExternally: true }).tryAcquire();
+    running.stopRefresh();
+    const next = create(client, { lockTimeout: 600_000, acquireTimeout: 10_000 });
+    expect(await next.tryAcquire()).toBe(true);
+    await next.release();
   });
 });
 

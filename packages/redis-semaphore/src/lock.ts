@@ -36,7 +36,7 @@ export abstract class Lock {
    * Waits until the lock is acquired.
    *
    * @throws TimeoutError after `acquireTimeout` or `acquireAttemptsLimit`.
-   * @throws RangeError if `lockTimeout` is 0 or less.
+   * @throws RangeError if `lockTimeout` is 0 or less, unless the lock is taken over with `acquiredExternally`.
    * @throws the signal's reason when it aborts.
    * @throws the driver's error if the only server cannot be reached.
    */

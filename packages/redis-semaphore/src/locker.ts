@@ -61,7 +61,8 @@ export class Locker {
   }
 
   async tryAcquire(signal?: AbortSignal): Promise<boolean> {
-    checkDuration("lockTimeout", this.settings.givenLockTimeout);
+    // Programs end a lock by taking it over for 0 ms.
+    if (!this.#isAcquiredExternally) checkDuration("lockTimeout", this.settings.givenLockTimeout);
     const wait = new CancellableWait(
       systemClock,
       this.settings.acquireTimeout,

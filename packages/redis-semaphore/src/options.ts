@@ -55,7 +55,7 @@ const DEFAULT_REFRESH_AT = 0.8;
 
 /** All options, with defaults filled in. */
 export interface Settings extends Required<TimeoutOptions> {
-  /** `lockTimeout` before it was rounded. Only acquiring checks it, because a release works with 0, too. */
+  /** `lockTimeout` before it was rounded. Only acquiring checks it: taking over and releasing work with 0, too. */
   readonly givenLockTimeout: number;
   readonly identifier: string;
   readonly identifierSuffix: string | undefined;
