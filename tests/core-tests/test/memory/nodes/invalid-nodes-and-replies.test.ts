@@ -86,6 +86,40 @@ describe.each(BROKEN)("a node that %s", (_, send, cause) => {
   });
 });
 
+const refuse = (): never => thrown(new TypeError("no such property"));
+
+function createRevokedProxy(): object {
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
+  return proxy;
+}
+
+it.each<[string, PropertyDescriptor]>([
+  ["has a message that is no text", { value: { message: Object.create(null) } }],
+  ["has a getter that throws", { value: Object.defineProperty({}, "command", { get: refuse }) }],
+  ["is a Proxy that throws", { value: new Proxy({}, { get: refuse }) }],
+  ["is a revoked Proxy", { value: createRevokedProxy() }],
+  ["is a getter that throws", { get: refuse }],
+])("a call fails with the driver's message if the cause of that error %s", async (_, cause) => {
+  const setup = createSetup(1);
+  const send = () => Promise.reject(Object.defineProperty(new Error("refused"), "cause", cause));
+  const error = await setup.failure(redlockWith(setup, 1, send).acquire("a", { waitMs: 0 }));
+  expect((error as Error).message).toContain("broken-0: refused");
+});
+
+it("the search for passwords ends even if each cause of an error has another one", async () => {
+  const setup = createSetup(1);
+  let reads = 0;
+  // The limit only keeps this test from hanging if the search has none.
+  const createError = (): Error =>
+    Object.defineProperty(new Error("refused"), "cause", {
+      get: () => (++reads < 10_000 ? createError() : undefined),
+    });
+  const send = () => Promise.reject(createError());
+  await setup.failure(redlockWith(setup, 1, send).acquire("a", { waitMs: 0 }));
+  expect(reads).toBeLessThan(1_000);
+});
+
 it("a failed vote names its cause even if the driver's errors come from another realm", async () => {
   const setup = createSetup(1);
   setup.node(0).fault = () => Promise.reject(runInNewContext("new Error('connect ECONNREFUSED')"));
