@@ -1,6 +1,7 @@
 import {
   errorFields,
   errorText,
+  isConnectTimeout,
   markConnectionLost,
   markHasRun,
   markNotSent,
@@ -9,10 +10,11 @@ import {
 import type { Connector } from "./driver.ts";
 
 const TLS_QUESTION = ". Do both ends use TLS, or neither?";
+const TIMEOUT_CAUSES = ". The server may be unreachable, or DNS may be slow";
 
 /** A slow handshake looks the same as one in which only one side uses TLS. The core looks for "connecting". */
 export const STILL_CONNECTING: string =
-  "still connecting. If it never connects, check whether only one end uses TLS";
+  "still connecting. If it never connects, check the address, DNS, and whether only one end uses TLS";
 
 /** Removes a refused login from a driver's error. A server that does not know the command repeats its arguments. */
 export function hidePassword(error: unknown): void {
@@ -29,6 +31,7 @@ export function hidePassword(error: unknown): void {
 /** Says why there is no connection yet. `cause` is that of the last failed attempt, if there was one. */
 export function describeAttempt(cause: unknown): string {
   const fact = errorText(cause ?? STILL_CONNECTING);
+  if (isConnectTimeout(fact)) return fact + TIMEOUT_CAUSES + TLS_QUESTION;
   return mayBeTlsMismatch(fact) ? fact + TLS_QUESTION : fact;
 }
 

@@ -18,20 +18,27 @@ it.each<[unknown, string]>([
   });
 });
 
-it.each([
-  "Socket closed unexpectedly",
-  "Connection timeout",
-  "connect ETIMEDOUT",
-  "read ECONNRESET",
-])("an attempt that fails with '%s' asks about TLS, unless the client is closed", (reason) => {
-  expect(notSent("cache", OPEN, new Error(reason)).message).toBe(
-    `not connected to cache: ${reason}. Do both ends use TLS, or neither?`,
-  );
-  expect(notSent("cache", { isOpen: false }, new Error(reason)).message).not.toContain("TLS");
-});
+it.each(["Socket closed unexpectedly", "read ECONNRESET"])(
+  "an attempt that fails with '%s' asks about TLS, unless the client is closed",
+  (reason) => {
+    expect(notSent("cache", OPEN, new Error(reason)).message).toBe(
+      `not connected to cache: ${reason}. Do both ends use TLS, or neither?`,
+    );
+    expect(notSent("cache", { isOpen: false }, new Error(reason)).message).not.toContain("TLS");
+  },
+);
+
+it.each(["Connection timeout", "connect ETIMEDOUT"])(
+  "an attempt that fails with '%s' names DNS and the network besides TLS",
+  (reason) => {
+    expect(notSent("cache", OPEN, new Error(reason)).message).toBe(
+      `not connected to cache: ${reason}. The server may be unreachable, or DNS may be slow. Do both ends use TLS, or neither?`,
+    );
+  },
+);
 
 it("the core finds the word 'connecting' in the error of an attempt that has no cause yet", () => {
-  expect(notSent("cache", OPEN, undefined).message).toMatch(/still connecting\..* TLS$/);
+  expect(notSent("cache", OPEN, undefined).message).toMatch(/still connecting\..* DNS.* TLS$/);
 });
 
 const CODES = `ASK BUSY CLUSTERDOWN CROSSSLOT ERR LOADING MASTERDOWN MISCONF MOVED NOAUTH NOPERM

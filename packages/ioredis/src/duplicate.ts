@@ -1,7 +1,10 @@
 import type { Address, Driver, Endpoint } from "./client.ts";
 
-/** Shorter than a whole attempt to connect, so that votes can name this error. */
-const CONNECT_TIMEOUT_MS = 5_000;
+/**
+ * Longer than a DNS lookup whose first name server is dead, which takes 5 seconds. With much more, processes would end
+ * later, and calls would give up before their votes could name this error.
+ */
+const CONNECT_TIMEOUT_MS = 5_500;
 
 /** The user's scripts become methods, which may replace those of ioredis. Each new connection would send the fieldsets. */
 const WITHOUT_DEFINITIONS = { scripts: undefined, himportFieldsets: undefined } as const;

@@ -66,9 +66,12 @@ export const hasRun = (error: unknown): boolean => errorFields(error).hasRun ===
 export const isUnanswered = (error: unknown): boolean =>
   errorFields(error).isUnanswered === true || says(error, /timed? ?out\b/i);
 
+/** Whether the client has given up an attempt to connect. That time includes the DNS lookup. */
+export const isConnectTimeout = (error: unknown): boolean => says(error, /timeout|TIMEDOUT/);
+
 /** How a connection fails if only one side uses TLS: the server closes it, or the client gives up waiting. */
 export const mayBeTlsMismatch = (error: unknown): boolean =>
-  says(error, /unexpectedly|timeout|TIMEDOUT|RESET/);
+  isConnectTimeout(error) || says(error, /unexpectedly|RESET/);
 
 // Whether the error is the server's. Valkey GLIDE replaces some of Redis' error codes with names of its own, so several
 // functions also look for the words behind a code.
