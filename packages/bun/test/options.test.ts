@@ -73,7 +73,7 @@ it("a node ignores colocate and warns of keyPrefix, because Bun's client adds no
   ]);
 });
 
-it("a node warns once of an option of the Redlock", () => {
+it("a node warns of an option of the Redlock", () => {
   using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   bunNode(CACHE, { ttlMs: 60_000 } as BunNodeOptions);
   expect(warn.mock.calls).toEqual([[expect.stringContaining("adapters ignore the option ttlMs")]]);

@@ -13,6 +13,9 @@ const REDLOCK_OPTIONS = [
   "onLost",
 ];
 
+/** Processes with different prefixes do not exclude each other. */
+const PREFIX_CAUTION = ". That renames the keys, so stop the old processes first";
+
 /**
  * Warns of options that a program has given to an adapter instead of its Redlock. It would rely on a protection that is
  * not there.
@@ -26,6 +29,8 @@ export function warnOfRedlockOptions(options: object, clientPrefix?: unknown): v
     const value: unknown = Reflect.get(options, name);
     const isOfClient = name === "keyPrefix" && value === clientPrefix;
     if (value === undefined || isOfClient) continue;
-    warnOnce(`adapters ignore the option ${name}: pass it to new Redlock(nodes, { ${name} })`);
+    const advice = `pass it to new Redlock(nodes, { ${name} })`;
+    const caution = name === "keyPrefix" ? PREFIX_CAUTION : "";
+    warnOnce(`adapters ignore the option ${name}: ${advice}${caution}`);
   }
 }

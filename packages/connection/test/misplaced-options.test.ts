@@ -23,7 +23,7 @@ it.each(
 )("the option %s of a Redlock causes one warning if adapters get it", (name, value) => {
   for (const _ of [1, 2]) warnOfRedlockOptions({ [name]: value });
   expect(warn.mock.calls).toEqual([
-    [`[redlatch] adapters ignore the option ${name}: pass it to new Redlock(nodes, { ${name} })`],
+    [expect.stringContaining(`option ${name}: pass it to new Redlock(nodes, { ${name} })`)],
   ]);
 });
 

@@ -13,7 +13,7 @@ export function warnOfLoss({ servers, keys }: Holding, votes: readonly Vote[]): 
   if (deleted >= quorumSize(servers.clients.length)) return;
   servers.nodeGroup.warnings.print(
     "lost",
-    `the lock on ${quoteNames(keys)} had expired or was lost before its release, so another process may have held it meanwhile: choose a longer duration, or let the routine of using throw when its signal aborts`,
+    `the lock on ${quoteNames(keys)} had expired or was lost before its release, so another process may have held it meanwhile: choose a longer duration, or extend the lock. In using, throw when the signal aborts`,
   );
 }
 

@@ -16,8 +16,9 @@ const GENERATOR: LazyKind = {
 
 const OBSERVABLE: LazyKind = {
   name: "an Observable",
-  delayed: "what runs at a subscription",
-  advice: "subscribe inside the work, for example with lastValueFrom(observable)",
+  delayed: "the code that runs when you subscribe",
+  advice:
+    "subscribe inside the work, for example with lastValueFrom(observable). If your caller needs an Observable, wrap the whole call in from()",
 };
 
 /** A Subject or a store has one of these. It has the mark of an Observable, but a subscription starts no work. */
