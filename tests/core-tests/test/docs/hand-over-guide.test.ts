@@ -132,7 +132,10 @@ it.concurrent("the guide's hand-over to an HTTP invocation on another instance k
   expect(held).toMatchObject({ status: 200, answer: { handle: { resources: ["seat:12A"] } } });
   const taken = { status: 409, answer: { error: "taken" } };
   expect(await Promise.all(ports.map((port) => post(port, {})))).toEqual([taken, taken]);
-  expect(await post(ports[1], held.answer)).toEqual({ status: 200, answer: { sold: "12A" } });
+  const sold = { status: 200, answer: { sold: "12A" } };
+  expect(await post(ports[1], held.answer)).toEqual(sold);
+  expect(await post(ports[0], held.answer)).toEqual(sold);
+  expect(await post(ports[0], {})).toEqual({ status: 409, answer: { error: "sold" } });
   expect(await other.inspect("seat:12A")).toMatchObject({ verdict: "free" });
 });
 

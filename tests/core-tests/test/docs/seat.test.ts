@@ -5,26 +5,31 @@ import { runBlock } from "./run-block.ts";
 
 interface Route {
   POST(request: Pick<Request, "json">): Promise<Response>;
-  readonly sales: Map<string, string>;
-  /** Replaces its Redlock, and says what happens in `sell` between the check and the record. */
-  setUp(redlock: Redlock, duringSale: () => Promise<void>): void;
+  /** Replaces its Redlock and its database. */
+  setUp(redlock: Redlock, database: object): void;
 }
 
 const edit = (code: string) =>
-  `${code.replace("sales.set(", "await duringSale(); sales.set(").replace("const sales", "export const sales")}
-  let duringSale;
-  export function setUp(...args) { [redlock, duringSale] = args; }`;
+  `${code.replace(/const database = .*/, "let database;")}
+  export function setUp(...args) { [redlock, database] = args; }`;
 
 const route = await runBlock<Route>("docs/guides/hand-over.md", "seat-route.ts", undefined, edit);
 
 let deployment: Deployment;
+/** Runs before the database stores a sale. */
 const duringSale = vi.fn(() => deployment.sleep(100));
 
 beforeEach(() => {
   deployment = new Deployment(1);
   duringSale.mockReset();
-  route.sales.clear();
-  route.setUp(deployment.redlock(), duringSale);
+  const sales = new Map<string, string>();
+  route.setUp(deployment.redlock(), {
+    hget: async (_key: string, seat: string) => sales.get(seat) ?? null,
+    async hsetnx(_key: string, seat: string, token: string) {
+      await duringSale();
+      if (!sales.has(seat)) sales.set(seat, token);
+    },
+  });
 });
 
 /** Sends requests at the same time. */
@@ -81,4 +86,16 @@ it("the guide's seat counts as sold although its lock is lost during the sale", 
   });
   expect(await post(purchase)).toEqual(SOLD);
   expect(await post(purchase)).toEqual(SOLD);
+});
+
+it("the guide's seat stays locked for its buyer if the database fails, and a repetition sells it", async () => {
+  const purchase = await reserve("1");
+  duringSale.mockRejectedValueOnce(new Error("the database is down"));
+  await expect(post(purchase)).rejects.toThrow("the database is down");
+  expect(await post({ seat: "1" })).toEqual([409, { error: "taken" }]);
+  expect(await post(purchase)).toEqual(SOLD);
+});
+
+it("a request without a seat locks none of the guide's seats", async () => {
+  expect(await post({})).toEqual([400, { error: "no seat" }]);
 });
