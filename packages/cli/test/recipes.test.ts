@@ -91,6 +91,16 @@ it.concurrent("the recipe for Kubernetes runs the job in the replacement of a po
   test.expect(readLog()).toBe("done\n");
 });
 
+it.concurrent("the recipe for systemd exits with 64 under a restart guard of 30 s, and runs under a prefix without a guard", async (test) => {
+  const { run, readLog } = await createSite(test, BACKUP);
+  const guarded = `REDLATCH_RESTART_GUARD=30s ${SYSTEMD} backup`;
+  test.expect(await run(guarded)).toBe(64);
+  // This begins the quarantine of the application's prefix.
+  await run("REDLATCH_RESTART_GUARD=30s redlatch status any");
+  test.expect(await run(`REDLATCH_KEY_PREFIX=jobs: ${SYSTEMD} backup`)).toBe(0);
+  test.expect(readLog()).toBe("done\n");
+});
+
 const [MIGRATE = ""] = /^redlatch run .* migrations .*/m.exec(readPage("guides/recipes.md")) ?? [];
 const SERVER = { node: "cat schema >>log" };
 
