@@ -70,7 +70,9 @@ async function reserve(service: Service, show: string, request: Request): Promis
     const reservations = await waitForStore(store.read(show));
     const left = capacity - countSeats(reservations);
     if (Object.hasOwn(reservations, id)) {
-      if (reservations[id] !== seats) return refusal(422, "KEY_REUSED", "the key has other seats");
+      if (reservations[id] !== seats) {
+        return refusal(422, "KEY_REUSED", "this key was used for a different number of seats");
+      }
       return Response.json({ id, show, seats, left }, { status: 201 });
     }
     if (seats > left) return refusal(409, "SOLD_OUT", `${left} seats are left`);

@@ -37,3 +37,8 @@ it("a keyPrefix causes a warning if the client has another one", () => {
   warnOfRedlockOptions({ keyPrefix: "" }, "shop:");
   expect(warn).toHaveBeenCalledOnce();
 });
+
+it("the warning of a keyPrefix says that moving it renames the keys", () => {
+  warnOfRedlockOptions({ keyPrefix: "shop:" });
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining("stop the old processes first"));
+});

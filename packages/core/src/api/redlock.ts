@@ -279,12 +279,13 @@ export class Redlock<Fencing extends boolean = boolean> {
    * @throws RedlockClosedError (CLOSED) after `close()`.
    * @example
    * ```ts
+   * // trust-nodes.ts: run this script once, by hand. Never copy it into the start of your service.
    * import { Redlock, type RedisNode } from "@redlatch/core";
    *
    * declare const nodes: RedisNode[];
    * const redlock = new Redlock(nodes, { restartGuard: { maxTtlMs: 30_000 } });
-   * // In a script that you run by hand. A flag or variable of your service would still be set at its next restart.
-   * await redlock.trustNodes();
+   * console.log(await redlock.trustNodes());
+   * process.exit();
    * ```
    */
   async trustNodes(): Promise<readonly Vote[]> {

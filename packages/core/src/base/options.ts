@@ -36,7 +36,8 @@ export interface CallOptions<Fencing extends boolean = boolean> {
    *
    * While the lock is taken, the nodes tell each waiter when to poll. A value above 100 lengthens these intervals in
    * proportion, up to 1.5 seconds or the value itself, whichever is longer. The call then sends fewer commands, but may
-   * miss its turn. A waiter that can subscribe uses the longer intervals only while it is next in line.
+   * miss its turn. A waiter that can subscribe uses the longer intervals only while it is next in line. A value below
+   * 100 shortens the intervals.
    *
    * @defaultValue 100
    */

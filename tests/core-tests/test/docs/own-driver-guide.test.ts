@@ -61,14 +61,14 @@ it("the guide's snippet pauses every master of a Cluster, and its cases of silen
 });
 
 it("the guide's driver of one line passes the conformance cases on ioredis", async () => {
-  const { createNode } = await runBlock<{ createNode(client: Redis): RedisNode }>(
+  const { createNode } = await runBlock<{ createNode(name: string, client: Redis): RedisNode }>(
     "docs/guides/own-driver.md",
     "one-line-driver.ts",
   );
   await using pool = await startServers(1);
   const client = new Redis(pool.servers[0]!.url);
   onTestFinished(() => client.disconnect());
-  const node = createNode(client);
+  const node = createNode("cache", client);
   for (const { name, run } of conformanceCases)
     await expect(run(node), name).resolves.toBeUndefined();
 });

@@ -40,7 +40,8 @@ describe.each(newestClients)("over $driver", ({ connect }) => {
 it("the recipe's job runs once within the stated difference of start times, however long Redis stalls during the run", async () => {
   using _errors = vi.spyOn(console, "error").mockReturnValue();
   const page = readFileSync(new URL(`../../../../${GUIDE}`, import.meta.url), "utf8");
-  const lateMs = Number(/differ by less than (\d+) seconds/.exec(page)?.[1]) * 1_000 - 100;
+  const lateMs =
+    Number(/differ\s+by\s+less\s+than\s+(\d+)\s+seconds/.exec(page)?.[1]) * 1_000 - 100;
   for (let stallMs = lateMs - 1_000; stallMs < lateMs + 16_000; stallMs += 250) {
     const deployment = new Deployment(1);
     const server = deployment.servers[0]!;
