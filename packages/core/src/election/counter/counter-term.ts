@@ -117,6 +117,7 @@ export class CounterTerm implements LeaderTerm {
         [this.#id, this.#lastCount, String(termMs)],
         {
           isCandidate: !this.#isLeading,
+          isRenewal: this.#isLeading,
           // The late command may have been executed after the resignation.
           onLateReply: () => {
             if (this.#isOver) this.#resign();

@@ -7,6 +7,7 @@ import {
 import { memoryNode, virtualClock } from "@redlatch/testing";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { CAMPAIGN } from "../../../../../packages/core/test/scripts.ts";
+import { pause } from "../recording-node.ts";
 
 const TERM_MS = 20_000;
 const PERIOD_MS = 2_000;
@@ -398,6 +399,12 @@ it("ending a candidacy waits for the work, and renews the office until the work 
   await clock.runUntil(next, PERIOD_MS);
 });
 
+/** Blocks the process. Afterwards its event loop runs the timers before it comes to its sockets. */
+function compute(ms: number): void {
+  clock.freeze(ms);
+  while ((clock.nextTimerAtMs ?? Infinity) < clock.now) clock.runNext();
+}
+
 it("a process that was busy for longer than the timeout is elected by the answer that arrived meanwhile", async () => {
   let read: (() => void) | undefined;
   const unread: RedisNode = {
@@ -410,10 +417,46 @@ it("a process that was busy for longer than the timeout is elected by the answer
   };
   const candidate = new Candidate("a", SINGLE, unread);
   await clock.advance(0);
-  clock.freeze(1_500);
-  // An event loop runs its timers before it reads its sockets.
-  while ((clock.nextTimerAtMs ?? Infinity) < clock.now) clock.runNext();
+  compute(1_500);
   read?.();
   await clock.advance(0);
   expect(candidate.leads).toBe(true);
+});
+
+it("a candidate is elected, and an observer learns of it, if their commands leave only after a long task", async () => {
+  const distant: RedisNode = {
+    name: node.name,
+    async send(command, options) {
+      // The driver writes in a later turn of the event loop, and then the command travels.
+      await pause(clock, 1);
+      await pause(clock, 30);
+      return node.send(command, options);
+    },
+  };
+  const candidate = new Candidate("a", SINGLE, distant);
+  await clock.advance(0);
+  const leader = new CounterElection(distant, "jobs", { clock }).leader();
+  compute(1_500);
+  await clock.runUntil(leader);
+  await clock.advance(200);
+  expect(candidate.leads).toBe(true);
+});
+
+it("an unanswered renewal times out as soon as a long task is over, so that time is left for another", async () => {
+  let signal: AbortSignal | undefined;
+  const watched: RedisNode = {
+    name: node.name,
+    send(command, options) {
+      signal = options.signal;
+      return node.send(command, options);
+    },
+  };
+  new Candidate("a", SINGLE, watched);
+  await clock.advance(0);
+  node.hang();
+  await clock.advance(PERIOD_MS);
+  expect(signal?.aborted).toBe(false);
+  compute(1_500);
+  await clock.advance(0);
+  expect(signal?.aborted).toBe(true);
 });

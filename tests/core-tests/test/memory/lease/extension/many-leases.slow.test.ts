@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { createSetup } from "../../test-setup.ts";
+
+it("a thousand leases of one process keep their deadlines over many TTLs", async () => {
+  const setup = createSetup(1);
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: true });
+  const names = Array.from({ length: 1_000 }, (_, index) => `lease:${index}`);
+  const leases = await setup.run(Promise.all(names.map((name) => redlock.acquire(name))));
+  let leastMs = Infinity;
+  for (let second = 0; second < 10; second++) {
+    await setup.clock.advance(1_000);
+    for (const lease of leases) leastMs = Math.min(leastMs, lease.remainingMs());
+  }
+  expect(leastMs).toBeGreaterThan(600);
+  await Promise.all(leases.map((lease) => setup.release(lease)));
+});
