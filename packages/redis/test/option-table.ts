@@ -73,9 +73,10 @@ type OwnSocketOptions<Options extends { readonly socket?: unknown }> = Omit<
   keyof import("node:net").TcpNetConnectOpts | keyof import("node:tls").ConnectionOptions
 >;
 
-/** Node's own options are inherited, except for `localPort`. */
+/** Node's own options are inherited, except for `localPort`, and `highWaterMark` of its streams. */
 export const SOCKET_OPTIONS: Table<
-  OwnSocketOptions<redis6.RedisClientOptions> & Record<"localPort" | "noDelay" | "lookup", unknown>,
+  OwnSocketOptions<redis6.RedisClientOptions> &
+    Record<"localPort" | "highWaterMark" | "noDelay" | "lookup", unknown>,
   OwnSocketOptions<redis5.RedisClientOptions>
 > = {
   tls: seeTest("adapters/every-client"),
@@ -85,6 +86,7 @@ export const SOCKET_OPTIONS: Table<
   reconnectStrategy: overridden(false),
   socketTimeout: overridden(20_000),
   localPort: seeTest("options.slow"),
+  highWaterMark: overridden(4_096),
 };
 
 type PoolOptions<Redis extends { createClientPool(...args: never): unknown }> = NonNullable<

@@ -1,3 +1,5 @@
+import { Socket } from "node:net";
+import { setImmediate } from "node:timers/promises";
 import { Redlock } from "@redlatch/core";
 import {
   freePort,
@@ -96,6 +98,19 @@ describe.each(drivers)("$driver", (driver) => {
 
   it("locks work over a socket with a fixed local port", async () => {
     await useClient({ socket: { localAddress: "127.0.0.1", localPort: await freePort() } });
+  });
+
+  it("a batch of 2,000 commands leaves in one turn of the event loop", async () => {
+    const client = closing(createClient({ url: master.url }));
+    const node = nodeRedisNode(client);
+    await client.connect();
+    await send(node, ["PING"]);
+    using write = vi.spyOn(Socket.prototype, "write");
+    const text = "a".repeat(100);
+    const replies = Array.from({ length: 2_000 }, () => send(node, ["ECHO", text]));
+    await setImmediate();
+    expect(write.mock.calls.filter(([chunk]) => String(chunk).includes(text)).length).toBe(2_000);
+    await Promise.all(replies);
   });
 
   it.each(listTrials(POOL_OPTIONS, ["cleanupDelay"]))(
