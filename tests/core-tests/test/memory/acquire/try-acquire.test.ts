@@ -1,5 +1,6 @@
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { Chance } from "../../../../../packages/testing/src/simulator/random.ts";
+import { first, only, slowReply } from "../recording-node.ts";
 import { createSetup, heard } from "../test-setup.ts";
 
 it("tryAcquire bypasses the local queue and asks the nodes while others wait", async () => {
@@ -86,4 +87,46 @@ it("tryAcquire does not go on voting against keys that stay, even if no quorum h
   expect(await setup.run(redlock.tryAcquire("a"))).toBeNull();
   expect(attempts).toHaveLength(2);
   expect(setup.clock.now).toBeLessThan(50);
+});
+
+describe("if the process is frozen during the first attempt of a try", () => {
+  /** Two competitors have split the vote with us, and have given up when we read that. */
+  async function tryFrozen(frozenMs: number, minHoldMs = 0) {
+    const setup = createSetup(3);
+    setup.occupy([1], 5, "other-1");
+    setup.occupy([2], 5, "other-2");
+    for (const node of setup.nodes)
+      node.fault = only("acquire", first(1, slowReply(setup.clock, 1)));
+    const trying = setup.redlock({ minHoldMs }).tryAcquire("a");
+    await setup.clock.settle();
+    setup.clock.freeze(frozenMs);
+    const lease = await setup.run(trying);
+    if (lease) await setup.run(lease.release({ minHoldMs: 0 }));
+    return lease;
+  }
+
+  it.each([0, 4_000])(
+    "a try with a minHoldMs of %i votes again after a split vote that has used up its time",
+    async (minHoldMs) => {
+      expect(await tryFrozen(1_900, minHoldMs)).not.toBeNull();
+    },
+  );
+
+  it("a try does not vote again after half of minHoldMs, because a competitor may have run the job", async () => {
+    expect(await tryFrozen(2_100, 4_000)).toBeNull();
+  });
+});
+
+it("a try gets its time again only once, however often the vote is split", async () => {
+  const setup = createSetup(3);
+  let rivals = 0;
+  for (const index of [1, 2]) {
+    setup.node(index).fault = only("acquire", (sent, execute) => {
+      setup.occupy([index], 5, `other-${++rivals}`);
+      return slowReply(setup.clock, 500)(sent, execute);
+    });
+  }
+  expect(await setup.run(setup.redlock().tryAcquire("a"))).toBeNull();
+  expect(setup.sent("acquire")).toHaveLength(2 * 3);
+  expect(setup.clock.now).toBeLessThanOrEqual(3 * 500);
 });
