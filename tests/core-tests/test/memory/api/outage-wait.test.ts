@@ -2,7 +2,7 @@ import { once, type RedisNode, Redlock, Semaphore } from "@redlatch/core";
 import { reentrant } from "@redlatch/reentrant";
 import { describe, expect, it, vi } from "vitest";
 import { createLock, Deployment, KINDS } from "../deployment.ts";
-import { first, only, refused } from "../recording-node.ts";
+import { first, only, refused, slowReply } from "../recording-node.ts";
 import { createSetup, heard } from "../test-setup.ts";
 
 const WAIT = { outageWaitMs: 8_000 };
@@ -139,6 +139,46 @@ describe("if the first try meets an outage, and the second one a key", () => {
     });
   });
 });
+
+describe("if other clients have keys, but none of them has a majority", () => {
+  /** No node grants, so the try itself gives up at once. */
+  function setUp(keyMs: number) {
+    const setup = createSetup(3);
+    for (const index of [0, 1, 2]) setup.occupy([index], keyMs, `other-${index}`);
+    const tryJob = (outageWaitMs: number) =>
+      setup.run(setup.redlock().tryUsing("a", { outageWaitMs }, () => {}));
+    return { setup, tryJob };
+  }
+
+  it("the work runs if the keys without a majority are gone at the next try", async () => {
+    expect((await setUp(50).tryJob(8_000)).ran).toBe(true);
+  });
+
+  it("the work is skipped after one more try if the keys without a majority stay", async () => {
+    const { setup, tryJob } = setUp(5_000);
+    expect((await tryJob(8_000)).ran).toBe(false);
+    expect(setup.sent("acquire")).toHaveLength(2 * 3);
+  });
+
+  it("the work is skipped without an error if no time is left to ask again about keys without a majority", async () => {
+    const { setup, tryJob } = setUp(50);
+    for (const node of setup.nodes) node.fault = only("acquire", slowReply(setup.clock, 20));
+    expect((await tryJob(10)).ran).toBe(false);
+    expect(setup.sent("acquire")).toHaveLength(3);
+  });
+});
+
+it.each(KINDS)(
+  "a try with outageWaitMs does not ask again for a %s that is taken",
+  async (kind) => {
+    const world = new Deployment(3);
+    await world.run(createLock(kind === "reader" ? "writer" : kind, world.redlock()).acquire());
+    const redlock = world.redlock(WAIT);
+    const attempts = heard(redlock, "attempt");
+    expect((await world.run(createLock(kind, redlock).tryUsing(() => {}))).ran).toBe(false);
+    expect(attempts).toHaveLength(1);
+  },
+);
 
 it("the pause after a try that has timed out is twice as long as that try, and does not grow", async () => {
   const world = startOutage(60_000);
