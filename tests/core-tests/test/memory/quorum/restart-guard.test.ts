@@ -323,7 +323,7 @@ it("a node gives a failed vote if clients have another restart guard, until trus
   expect(await findCause(setup, setup.redlock(REFUSE_UNGUARDED))).toMatch(/\(20000 ms\)/);
 });
 
-// That real servers give these answers is shown in test/real-servers.
+// That real servers give these answers is shown in test/real-servers/quorum.
 it.each([
   ["unknown", /needs a master that answers INFO in scripts.*\+info.*Redis Cloud.*cannot/],
   ["spread", /does not work on a Redis Cluster/],

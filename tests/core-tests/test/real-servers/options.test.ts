@@ -1,4 +1,0 @@
-import { options } from "./cases/options.ts";
-import { ioredis } from "./harness/ioredis.ts";
-
-options(ioredis(10_000));
