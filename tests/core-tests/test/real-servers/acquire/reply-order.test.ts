@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isRedlockError, type RedisNode, type Vote } from "@redlatch/core";
 import { beforeEach, describe, expect, it } from "vitest";
-import type { Harness } from "../harness/harness.ts";
 import { ioredis } from "../harness/ioredis.ts";
 import { Testbed } from "../harness/testbed.ts";
 import { wrapped } from "../harness/wrapped-node.ts";
@@ -25,54 +24,52 @@ const ranked = (node: RedisNode, rank: number): RedisNode =>
     return result;
   });
 
-function replyOrder(harness: Harness): void {
-  describe(`refused and held at once (${harness.title})`, () => {
-    const bed = new Testbed(harness);
-    const nodeTimeoutMs = bed.ttlMs / 2;
-    beforeEach(() => bed.occupy("a"));
+const harness = ioredis(10_000);
 
-    /** The first `refused` servers are killed; their answers come at the given ranks, the others between. */
-    async function redlockWith(ranks: number[]) {
-      const nodes = await bed.connectedNodes();
-      await bed.kill(ranks.length);
-      const others = [0, 1, 2, 3, 4].filter((rank) => !ranks.includes(rank));
-      return bed.redlock(
-        [...ranks, ...others].map((rank, index) => ranked(nodes[index] as RedisNode, rank)),
-        { nodeTimeoutMs },
-      );
-    }
+describe(`refused and held at once (${harness.title})`, () => {
+  const bed = new Testbed(harness);
+  const nodeTimeoutMs = bed.ttlMs / 2;
+  beforeEach(() => bed.occupy("a"));
 
-    it.each(choices(2))(
-      "a call says held if 2 of 5 nodes refuse (replies %i and %i) and another client holds 3",
-      async (...ranks) => {
-        const redlock = await redlockWith(ranks);
-        const [tried, error] = await Promise.all([
-          redlock.tryAcquire("a"),
-          redlock.acquire("a", { waitMs: 0 }).catch((reason) => reason),
-        ]);
-        expect(tried).toBeNull();
-        expect(isRedlockError(error, "RESOURCE_HELD")).toBe(true);
-        expect(error.remainingMs).toBeGreaterThan(0);
-        expect(await bed.occupied("a", bed.servers.slice(2))).toEqual([true, true, true]);
-      },
+  /** The first `refused` servers are killed; their answers come at the given ranks, the others between. */
+  async function redlockWith(ranks: number[]) {
+    const nodes = await bed.connectedNodes();
+    await bed.kill(ranks.length);
+    const others = [0, 1, 2, 3, 4].filter((rank) => !ranks.includes(rank));
+    return bed.redlock(
+      [...ranks, ...others].map((rank, index) => ranked(nodes[index] as RedisNode, rank)),
+      { nodeTimeoutMs },
     );
+  }
 
-    it.each(choices(3))(
-      "a call says unreachable if 3 of 5 nodes refuse (replies %i, %i and %i) and another client holds 2",
-      async (...ranks) => {
-        const redlock = await redlockWith(ranks);
-        const errors = await Promise.all([
-          redlock.tryAcquire("a").catch((reason) => reason),
-          redlock.acquire("a", { waitMs: 0 }).catch((reason) => reason),
-        ]);
-        for (const error of errors) {
-          expect(isRedlockError(error, "QUORUM_UNREACHABLE")).toBe(true);
-          const failed = error.votes.filter((vote: Vote) => vote.outcome === "failed");
-          expect(failed).toHaveLength(3);
-        }
-      },
-    );
-  });
-}
+  it.each(choices(2))(
+    "a call says held if 2 of 5 nodes refuse (replies %i and %i) and another client holds 3",
+    async (...ranks) => {
+      const redlock = await redlockWith(ranks);
+      const [tried, error] = await Promise.all([
+        redlock.tryAcquire("a"),
+        redlock.acquire("a", { waitMs: 0 }).catch((reason) => reason),
+      ]);
+      expect(tried).toBeNull();
+      expect(isRedlockError(error, "RESOURCE_HELD")).toBe(true);
+      expect(error.remainingMs).toBeGreaterThan(0);
+      expect(await bed.occupied("a", bed.servers.slice(2))).toEqual([true, true, true]);
+    },
+  );
 
-replyOrder(ioredis(10_000));
+  it.each(choices(3))(
+    "a call says unreachable if 3 of 5 nodes refuse (replies %i, %i and %i) and another client holds 2",
+    async (...ranks) => {
+      const redlock = await redlockWith(ranks);
+      const errors = await Promise.all([
+        redlock.tryAcquire("a").catch((reason) => reason),
+        redlock.acquire("a", { waitMs: 0 }).catch((reason) => reason),
+      ]);
+      for (const error of errors) {
+        expect(isRedlockError(error, "QUORUM_UNREACHABLE")).toBe(true);
+        const failed = error.votes.filter((vote: Vote) => vote.outcome === "failed");
+        expect(failed).toHaveLength(3);
+      }
+    },
+  );
+});

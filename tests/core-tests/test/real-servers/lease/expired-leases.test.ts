@@ -2,50 +2,47 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { LeaseLostError } from "@redlatch/core";
 import { pollUntil } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
-import type { Harness } from "../harness/harness.ts";
 import { ioredis } from "../harness/ioredis.ts";
 import { Testbed } from "../harness/testbed.ts";
 
-function expiredLeases(harness: Harness): void {
-  describe(`an expired lease (${harness.title})`, () => {
-    const bed = new Testbed(harness);
-    /** A release has half of it to be answered. */
-    const ttlMs = 2_000;
+const harness = ioredis(10_000);
 
-    it("an expired lease is released with `expired`", async () => {
-      const lease = await (await bed.client({ ttlMs })).acquire("a");
-      await pollUntil("the keys expired", async () => (await bed.keys()).flat().length === 0);
-      expect(lease.isHeld()).toBe(false);
-      expect(await lease.release()).toBe("expired");
-      expect(await lease.release()).toBe("expired");
-    });
+describe(`an expired lease (${harness.title})`, () => {
+  const bed = new Testbed(harness);
+  /** A release has half of it to be answered. */
+  const ttlMs = 2_000;
 
-    it("an expired lease is released with `expired`, and a later holder keeps its keys", async () => {
-      const lease = await (await bed.client({ ttlMs })).acquire("a");
-      const next = await (await bed.client()).acquire("a");
-      expect(await lease.release()).toBe("expired");
-      await next.extend();
-      expect(await next.release()).toBe("released");
-    });
-
-    it("an expired lease does not cost the result of the work", async () => {
-      const redlock = await bed.client({ ttlMs });
-      const outlived = redlock.using("a", { autoExtend: false }, async (lease) => {
-        await sleep(1.5 * ttlMs);
-        return `held: ${lease.isHeld()}`;
-      });
-      expect(await outlived).toBe("held: false");
-      const thrown = redlock.using("a", { autoExtend: false }, async () => {
-        await sleep(1.5 * ttlMs);
-        throw new RangeError("of the work");
-      });
-      await expect(thrown).rejects.toThrow(new RangeError("of the work"));
-      const options = { autoExtend: false, onLost: "throw" } as const;
-      const told = redlock.using("a", options, () => sleep(1.5 * ttlMs));
-      await expect(told).rejects.toBeInstanceOf(LeaseLostError);
-      await bed.expectNothingLeft();
-    });
+  it("an expired lease is released with `expired`", async () => {
+    const lease = await (await bed.client({ ttlMs })).acquire("a");
+    await pollUntil("the keys expired", async () => (await bed.keys()).flat().length === 0);
+    expect(lease.isHeld()).toBe(false);
+    expect(await lease.release()).toBe("expired");
+    expect(await lease.release()).toBe("expired");
   });
-}
 
-expiredLeases(ioredis(10_000));
+  it("an expired lease is released with `expired`, and a later holder keeps its keys", async () => {
+    const lease = await (await bed.client({ ttlMs })).acquire("a");
+    const next = await (await bed.client()).acquire("a");
+    expect(await lease.release()).toBe("expired");
+    await next.extend();
+    expect(await next.release()).toBe("released");
+  });
+
+  it("an expired lease does not cost the result of the work", async () => {
+    const redlock = await bed.client({ ttlMs });
+    const outlived = redlock.using("a", { autoExtend: false }, async (lease) => {
+      await sleep(1.5 * ttlMs);
+      return `held: ${lease.isHeld()}`;
+    });
+    expect(await outlived).toBe("held: false");
+    const thrown = redlock.using("a", { autoExtend: false }, async () => {
+      await sleep(1.5 * ttlMs);
+      throw new RangeError("of the work");
+    });
+    await expect(thrown).rejects.toThrow(new RangeError("of the work"));
+    const options = { autoExtend: false, onLost: "throw" } as const;
+    const told = redlock.using("a", options, () => sleep(1.5 * ttlMs));
+    await expect(told).rejects.toBeInstanceOf(LeaseLostError);
+    await bed.expectNothingLeft();
+  });
+});

@@ -21,7 +21,7 @@ function slope(values: readonly number[]): number {
 /** `pnpm soak` asks for more cycles than the tests have time for. */
 const AT_LEAST = Number(process.env["REDLATCH_CYCLES"] ?? 0);
 
-function cycles(harness: Harness, usual: number, { workers = 64, servers = 5 } = {}): void {
+function describeCycles(harness: Harness, usual: number, { workers = 64, servers = 5 } = {}): void {
   const count = Math.max(usual, AT_LEAST);
   describe(`${count} acquire/release cycles (${harness.title})`, () => {
     const bed = new Testbed(harness, servers);
@@ -45,7 +45,7 @@ function cycles(harness: Harness, usual: number, { workers = 64, servers = 5 } =
   });
 }
 
-cycles(ioredis(10_000), 20_000, { servers: 3 });
-cycles(nodeRedis(10_000), 2_000);
+describeCycles(ioredis(10_000), 20_000, { servers: 3 });
+describeCycles(nodeRedis(10_000), 2_000);
 // Each command is an HTTP request. With 64 workers, the cycles would be rounded up to 2,560.
-cycles(upstash(10_000), 2_000, { workers: 50, servers: 3 });
+describeCycles(upstash(10_000), 2_000, { workers: 50, servers: 3 });

@@ -9,10 +9,8 @@ import { nodeRedis } from "../harness/node-redis.ts";
 import { Testbed } from "../harness/testbed.ts";
 import { upstash } from "../harness/upstash.ts";
 
-/**
- * @param exitsWhileHung - Whether the driver lets a process exit while a hung node owes an answer.
- */
-function processes(harness: Harness, exitsWhileHung = true): void {
+/** `exitsWhileHung` says whether the driver lets a process exit while a hung node owes an answer. */
+function describeProcesses(harness: Harness, { exitsWhileHung = true } = {}): void {
   describe(`client processes (${harness.title})`, () => {
     const bed = new Testbed(harness);
 
@@ -120,7 +118,7 @@ function processes(harness: Harness, exitsWhileHung = true): void {
   });
 }
 
-processes(ioredis(10_000));
-processes(nodeRedis(10_000));
+describeProcesses(ioredis(10_000));
+describeProcesses(nodeRedis(10_000));
 // No exits while a node hangs: a pending `fetch` keeps Node alive.
-processes(upstash(10_000), false);
+describeProcesses(upstash(10_000), { exitsWhileHung: false });
