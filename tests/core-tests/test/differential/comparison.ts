@@ -11,9 +11,9 @@ export function findDifferences(
     if (alike(exchange, run)) return [];
     if (deviations.some((deviation) => deviation.covers(plainly(exchange)))) return [];
     const { command, real, memory } = plainly(exchange);
-    const formatValue = command.map((word) => JSON.stringify(word)).join(" ");
+    const words = command.map((word) => JSON.stringify(word)).join(" ");
     const answers = `real: ${JSON.stringify(real)}; memory node: ${JSON.stringify(memory)}`;
-    return [`#${index} ${formatValue}\n   ${answers}`];
+    return [`#${index} ${words}\n   ${answers}`];
   });
 }
 

@@ -18,7 +18,8 @@ import { type Watched, watched } from "./watched.ts";
 /** Longer than any lease and any background work of a test on default settings. */
 const QUIET_AFTER_MS = 11_000;
 
-const benches = new Set<TestSetup>();
+/** The setups of the current test, which are checked when it ends. */
+const setups = new Set<TestSetup>();
 
 /** Nodes and a clock for one test. When the test ends nothing may be left on them. */
 export class TestSetup {
@@ -36,7 +37,7 @@ export class TestSetup {
     this.nodes = Array.from({ length: nodes }, (_, index) =>
       recordingNode(`node-${index + 1}`, this.clock, nodeClock),
     );
-    benches.add(this);
+    setups.add(this);
   }
 
   /** A client; several on one setup are several processes. Backoff without jitter, tokens t1, t2, … */
@@ -128,15 +129,15 @@ export function heard<Name extends keyof RedlockEvents>(
 
 /** Nothing of a test may be left: no key at its end, no timer once background work had its time. */
 async function nothingLeft(): Promise<void> {
-  const all = [...benches];
-  benches.clear();
-  for (const createSetup of all) {
-    await createSetup.clock.settle();
-    const keys = createSetup.keys();
-    await createSetup.clock.advance(createSetup.quietAfterMs);
+  const all = [...setups];
+  setups.clear();
+  for (const setup of all) {
+    await setup.clock.settle();
+    const keys = setup.keys();
+    await setup.clock.advance(setup.quietAfterMs);
     expect(keys, "keys left behind").toEqual([]);
-    expect(createSetup.keys(), "keys that came later").toEqual([]);
-    expect(createSetup.clock.pendingTimers, "timers left behind").toBe(0);
+    expect(setup.keys(), "keys that came later").toEqual([]);
+    expect(setup.clock.pendingTimers, "timers left behind").toBe(0);
   }
 }
 

@@ -36,12 +36,12 @@ const cases = (wrong: typeof WRONG) =>
 function expectRefusal(error: unknown, name: string, value: unknown): void {
   expect(error).toSatisfy((thrown) => thrown instanceof TypeError || thrown instanceof RangeError);
   const isObject = Object(value) === value;
-  const formatValue = isObject ? Object.prototype.toString.call(value) : String(value);
+  const shown = isObject ? Object.prototype.toString.call(value) : String(value);
   const { message } = error as Error;
   expect(message).toMatch(new RegExp(`^${name} must be .+, got `));
-  expect(
-    message.endsWith(typeof value === "string" ? `got "${value}"` : `got ${formatValue}`),
-  ).toBe(true);
+  expect(message.endsWith(typeof value === "string" ? `got "${value}"` : `got ${shown}`)).toBe(
+    true,
+  );
 }
 
 const harness = ioredis(10_000);
