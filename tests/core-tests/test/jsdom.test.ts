@@ -5,7 +5,7 @@ import { Redis as Upstash } from "@upstash/redis";
 import { Redis } from "ioredis";
 import { createClient } from "redis";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { compete, KINDS, type Kind, loadCopy } from "./memory/every-kind.ts";
+import { CALLS, type CallName, compete, loadCopy } from "./memory/every-kind.ts";
 
 type Callback = (error: unknown, reply?: unknown) => void;
 
@@ -61,8 +61,8 @@ it("every kind of lock sends the same commands and ends in the same way in jsdom
   async function competeForAll(): Promise<string[][]> {
     const copy = await loadCopy();
     const histories: string[][] = [];
-    for (const kind of Object.keys(KINDS) as Kind[])
-      histories.push(await compete(kind, { copies: [copy, copy] }));
+    for (const call of Object.keys(CALLS) as CallName[])
+      histories.push(await compete(call, { copies: [copy, copy] }));
     return histories;
   }
   const expected = await competeForAll();

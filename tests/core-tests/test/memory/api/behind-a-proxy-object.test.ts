@@ -2,7 +2,7 @@ import { inspect } from "node:util";
 import type { Redlock } from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { Deployment } from "../deployment.ts";
-import { compete, KINDS, type Kind, loadCopy } from "../every-kind.ts";
+import { CALLS, type CallName, compete, loadCopy } from "../every-kind.ts";
 
 const copy = await loadCopy();
 
@@ -19,12 +19,12 @@ const PROXIES = {
     new Proxy(redlock, { get: (_, name) => bind(Reflect.get(redlock, name), redlock) }),
 } satisfies Record<string, (redlock: Redlock) => Redlock>;
 
-it.each(Object.keys(KINDS) as Kind[])(
+it.each(Object.keys(CALLS) as CallName[])(
   "%s sends the same commands and ends in the same way if the Redlock is behind a Proxy",
-  async (kind) => {
+  async (call) => {
     const copies = [copy, copy] as const;
     const wrap = PROXIES["is the receiver of each call"];
-    expect(await compete(kind, { copies, wrap })).toEqual(await compete(kind, { copies }));
+    expect(await compete(call, { copies, wrap })).toEqual(await compete(call, { copies }));
   },
 );
 
