@@ -46,6 +46,12 @@ it("no package limits the version of an optional peer, which npm would enforce e
   expect(new Set(ranges)).toEqual(new Set(["*"]));
 });
 
+it("the packed file contains nothing of the website", async () => {
+  const files = await run(repository, "tar", ["-tzf", archive]);
+  expect(files).toContain("package/apps/playground/README.md");
+  expect(files).not.toContain("apps/site");
+});
+
 it("the packed README links only to packed files", async () => {
   const folder = createFolder();
   await run(folder, "tar", ["-xzf", archive]);
