@@ -23,18 +23,20 @@ interface Clients {
   readonly topology: "sentinel" | "cluster";
   readonly listed: readonly { readonly port: number }[];
   readonly withoutDriver?: string | undefined;
+  readonly picksLastNode?: boolean | undefined;
 }
 
 async function expectLocksAfter(
   event: () => Promise<unknown>,
-  { topology, listed, withoutDriver = "" }: Clients,
+  { topology, listed, withoutDriver = "", picksLastNode = false }: Clients,
   { expect, onTestFinished }: TestContext,
 ): Promise<void> {
   const drivers = DRIVERS.filter((driver) => driver !== withoutDriver);
   const allWork = Object.fromEntries(drivers.map((driver) => [driver, "works"]));
   const file = new URL("fixtures/lock-after-event.ts", import.meta.url);
   const args = [topology, ...listed.map(({ port }) => `${port}`)];
-  const program = spawnScript(file, args, { WITHOUT_DRIVER: withoutDriver });
+  const env = { WITHOUT_DRIVER: withoutDriver, PICKS_LAST_NODE: String(picksLastNode) };
+  const program = spawnScript(file, args, env);
   onTestFinished(() => void program.kill("SIGKILL"));
   program.stderr.pipe(process.stderr);
   const end = once(program, "exit");
@@ -114,6 +116,8 @@ it.concurrent.for(Object.entries(SENTINEL_EVENTS))(
 interface ClusterEvent {
   /** One whose plain commands do not recover from the event. */
   readonly withoutDriver?: string;
+  /** Whether a driver takes the last node that it knows instead of a random one. The start-up node is the first. */
+  readonly picksLastNode?: boolean;
   /** @param replica - That of the first master. */
   chooseListed(masters: readonly RealServer[], replica: RealServer): RealServer;
   /** Resolves with the servers that still answer. */
@@ -140,6 +144,9 @@ const CLUSTER_EVENTS: Record<string, ClusterEvent> = {
     },
   },
   "the start-up node of a Cluster is a replica that hangs": {
+    // ioredis subscribes on a random node. If that is the hung one, the adapter may keep the connection for 30 seconds
+    // while waiters poll. A few such choices in a row would outlast the test.
+    picksLastNode: true,
     chooseListed: (_, replica) => replica,
     async happen(masters, replica) {
       await replica.hang();
@@ -160,7 +167,7 @@ const CLUSTER_EVENTS: Record<string, ClusterEvent> = {
 it.concurrent.for(Object.entries(CLUSTER_EVENTS))(
   "locks work, and the process ends, if %s",
   { timeout: TEST_MS },
-  async ([, { chooseListed, happen, withoutDriver }], test) => {
+  async ([, { chooseListed, happen, withoutDriver, picksLastNode }], test) => {
     const args = ["--cluster-node-timeout", "60000"];
     await using cluster = await startCluster(3, { args });
     await using spare = await startCluster(1, { args });
@@ -168,6 +175,7 @@ it.concurrent.for(Object.entries(CLUSTER_EVENTS))(
     await replicate(replica, masters[0]!, masters);
     const event = async () => closeIdleConnections(await happen(masters, replica));
     const listed = [chooseListed(masters, replica)];
-    await expectLocksAfter(event, { topology: "cluster", listed, withoutDriver }, test);
+    const clients: Clients = { topology: "cluster", listed, withoutDriver, picksLastNode };
+    await expectLocksAfter(event, clients, test);
   },
 );
