@@ -15,6 +15,7 @@ import {
 } from "../supervision/options.ts";
 import { reportFailures } from "../supervision/report-failures.ts";
 import { runWhileHeld } from "../supervision/run-while-held.ts";
+import { usageText } from "../supervision/usage-text.ts";
 import { jsonLine, printable } from "../terminal/printable.ts";
 import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -60,7 +61,7 @@ export function electCommand(
     .summary("run a command on one of several machines, and on another one if that fails")
     .description(DESCRIPTION)
     .usage(USAGE)
-    .showHelpAfterError(`usage: redlatch elect ${USAGE}`)
+    .showHelpAfterError(usageText(`elect ${USAGE}`, process.platform))
     .argument("<name>", "the name of the election, the same for all candidates", lockName)
     .option("--observe", "print the leader and each change, without a command")
     .option("--json", "with --observe: print JSON, one object per line");

@@ -21,6 +21,7 @@ import {
 } from "../supervision/options.ts";
 import { reportFailures } from "../supervision/report-failures.ts";
 import { lostError, runWhileHeld } from "../supervision/run-while-held.ts";
+import { usageText } from "../supervision/usage-text.ts";
 import { watchLease } from "../supervision/watch-lease.ts";
 import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -73,7 +74,7 @@ export function runCommand(
     .summary("run a command unless somebody else holds the lock")
     .description(DESCRIPTION)
     .usage(USAGE)
-    .showHelpAfterError(`usage: redlatch run ${USAGE}`)
+    .showHelpAfterError(usageText(`run ${USAGE}`, process.platform))
     .argument("<resource>", "the name of the lock", lockName)
     .option(
       "-w, --wait <duration>",

@@ -116,7 +116,7 @@ export class RunningCommand {
       return command;
     } catch (error) {
       group?.close();
-      throw startError(program, error as NodeJS.ErrnoException);
+      throw startError(program, error as NodeJS.ErrnoException, process.platform);
     }
   }
 
