@@ -17,16 +17,22 @@ function isInstalled() {
 }
 
 /** Installs only the root's dependencies, and keeps what `npm test` or `pnpm install` has installed. */
-function install() {
+function installWithPnpm() {
   const options = { cwd: root, env: environmentWithTools() };
   removeNpmInstallation();
   output("pnpm", ["install", "--frozen-lockfile", "--filter=redlatch"], options);
 }
 
+/** For Windows, where the workspace is not supported. npm is a batch file there, which only a shell can start. */
+function installWithNpm() {
+  output("npm ci --include=dev --ignore-scripts", [], { cwd: root, shell: true });
+}
+
 await main(() => {
   if (!isInstalled()) {
     console.error("Installing the build tools into node_modules …");
-    install();
+    if (process.platform === "win32") installWithNpm();
+    else installWithPnpm();
   }
   if (isRedlatchStale()) {
     console.error("Building redlatch …");
