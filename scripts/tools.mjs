@@ -3,6 +3,13 @@ import { tmpdir } from "node:os";
 import { Failure, output } from "./command.mjs";
 import { inRepository, readJson } from "./repository.mjs";
 
+/** Fails on Windows, where pnpm and npx are batch files, and where the tests lack Redis and signals. */
+export function refuseWindows() {
+  if (process.platform === "win32") {
+    throw new Failure("This command does not work on Windows itself, so run it in WSL.");
+  }
+}
+
 /**
  * Returns the environment for the following commands. The pinned pnpm comes first on PATH, because turbo calls it by
  * name.
@@ -10,9 +17,7 @@ import { inRepository, readJson } from "./repository.mjs";
  * Another pnpm on PATH is not used, because it may be corepack's, which downloads its own copy.
  */
 export function environmentWithTools() {
-  if (process.platform === "win32") {
-    throw new Failure("This command does not work on Windows itself, so run it in WSL.");
-  }
+  refuseWindows();
   const environment = { ...process.env, DO_NOT_TRACK: "1", TURBO_TELEMETRY_DISABLED: "1" };
   // In production mode pnpm would not install the tools for builds and tests.
   delete environment.NODE_ENV;
