@@ -22,7 +22,7 @@ env:
 jobs:
   quick:
     name: npm test (Node ${{ matrix.node }}, ${{ matrix.servers }})
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     strategy:
       fail-fast: false
@@ -60,7 +60,7 @@ jobs:
 
   demo:
     name: npm run demo on a fresh machine
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
       - uses: actions/checkout@v5

@@ -12,7 +12,7 @@ permissions:
 jobs:
   adapters:
     name: adapters with the ${{ matrix.versions }} drivers
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     strategy:
       fail-fast: false

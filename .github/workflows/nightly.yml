@@ -22,7 +22,7 @@ jobs:
 
   search:
     name: pnpm ${{ matrix.command }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 45
     strategy:
       fail-fast: false

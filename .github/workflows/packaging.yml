@@ -10,7 +10,7 @@ permissions:
 jobs:
   packaging:
     name: npm run test:packaging
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5

@@ -19,7 +19,7 @@ jobs:
   release:
     needs: [test, packaging]
     if: ${{ !github.event.repository.fork }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     permissions:
       contents: write # the version commit, the tags and the branch `built`
