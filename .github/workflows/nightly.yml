@@ -44,7 +44,7 @@ jobs:
         with:
           node-version: 22
           package-manager-cache: false
-      - uses: pnpm/action-setup@v4
+      - uses: pnpm/action-setup@v5
       - run: pnpm install --frozen-lockfile
       - run: node scripts/programs.mjs redis-server
       - run: pnpm ${{ matrix.command }}

@@ -29,7 +29,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
-      - uses: pnpm/action-setup@v4 # the version that package.json pins
+      - uses: pnpm/action-setup@v5 # the version that package.json pins
       - uses: actions/setup-node@v5
         with:
           node-version: 24
