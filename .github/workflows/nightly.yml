@@ -1,7 +1,7 @@
 name: nightly
 
 # Tests use fixed seeds. This workflow tries new ones, which follow from the number of its run. It also checks the
-# packaging, which a new version of a package manager can break.
+# packaging, which a new version of a package manager can break, and tries Windows and macOS.
 on:
   schedule:
     - cron: "43 2 * * *"
@@ -19,6 +19,37 @@ jobs:
 
   packaging:
     uses: ./.github/workflows/packaging.yml
+
+  demo:
+    name: npm run demo on ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 10
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-latest, macos-latest]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          package-manager-cache: false
+      - run: npm run demo
+
+  macos:
+    name: npm test on macOS
+    runs-on: macos-latest
+    timeout-minutes: 20
+    env:
+      REDLATCH_SERVERS: local
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          package-manager-cache: false
+      - run: brew install redis
+      - run: npm test
 
   search:
     name: pnpm ${{ matrix.command }}
