@@ -40,7 +40,7 @@ const DESCRIPTION = `Run a command under a lock, unless somebody else holds it.
 
 The lock is extended while the command runs. If the servers cannot be reached for too long, the command is stopped before anybody else can have the lock: first by SIGTERM, then by SIGKILL.
 
-The command's children end with it. Start a daemon with setsid -f, so that it lives on. A process of another user cannot be killed, so the lock is kept until it has ended.`;
+The command's children end with it, but on Windows they may keep running. Start a daemon with setsid -f, so that it lives on. A process of another user cannot be killed, so the lock is kept until it has ended.`;
 
 const HELP = `
 Exit code:
