@@ -26,6 +26,9 @@ const SETTINGS: readonly Setting[] = [
   { servers: 5, delayMs: DELAY_MS },
 ];
 
+/** The scenario `faults` measures five servers on loopback with one lock at a time, as its baseline. */
+const measuresAlone = ({ servers, delayMs }: Setting): boolean => servers === 1 || delayMs > 0;
+
 /** The slices of each subject, by its name. */
 type Slices = Readonly<Record<string, readonly CycleSlice[]>>;
 
@@ -39,9 +42,11 @@ interface Column extends Setting {
 export const usage: Scenario = {
   name: "usage",
   title: "Acquiring and releasing free locks",
-  secondsFor: ({ usage: { maxProcesses, rounds, warmUpMs, sliceMs } }) =>
-    Math.min(maxProcesses, subjects.length) * 0.5 +
-    (SETTINGS.length * subjects.length * (30 + 1.5 * warmUpMs + 2 * rounds * sliceMs)) / 1_000,
+  secondsFor({ usage: { maxProcesses, rounds, warmUpMs, sliceMs } }) {
+    const cells = SETTINGS.length + SETTINGS.filter(measuresAlone).length;
+    const subjectMs = SETTINGS.length * (30 + 1.5 * warmUpMs) + cells * rounds * sliceMs;
+    return Math.min(maxProcesses, subjects.length) * 0.5 + (subjects.length * subjectMs) / 1_000;
+  },
   async run(bench) {
     const { maxProcesses, rounds, sliceMs } = bench.sizes.usage;
     await using crew = await startCrew(Math.min(maxProcesses, subjects.length));
@@ -53,7 +58,7 @@ export const usage: Scenario = {
       tables: [
         createTable(
           "One lock at a time: milliseconds to acquire and release",
-          columns,
+          columns.filter(measuresAlone),
           (column, name) =>
             describeCell(column.alone[name], (slices) =>
               median(slices.map(({ medianMs }) => medianMs)).toFixed(2),
@@ -113,7 +118,7 @@ async function measure(bench: Bench, crew: Crew, setting: Setting): Promise<Colu
     await runSlice(subject, 16, setting === SETTINGS[0] ? 3 * warmUpMs : warmUpMs);
   }
   const many = await compete(MANY);
-  const alone = await compete(1);
+  const alone = measuresAlone(setting) ? await compete(1) : {};
   for (const subject of items)
     await workerFor(subject).ask({ kind: "close", subject: subject.name });
   return { ...setting, pingMs: network.pingMs, alone, many };
