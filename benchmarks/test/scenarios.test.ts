@@ -37,7 +37,7 @@ it.each(pageScenarios)(
     }
     await updatePage(page, details);
     const [, section = ""] = (await readFile(page, "utf8")).split(`pnpm bench: ${name} -->`);
-    expect(section.split("<!--")[0]).toMatch(/with `--quick`.*\| Redlatch .*Measured by/s);
+    expect(section.split("<!--")[0]).toMatch(/with `--quick`.*\| Redlatch .*Measured on/s);
     if (!details.chart) return;
     const chart = await readFile(join(dirname(page), "charts", `${name}.svg`), "utf8");
     expect(chart).toContain('class="redlatch"');

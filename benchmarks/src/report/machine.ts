@@ -8,6 +8,8 @@ import { requireProgram } from "@redlatch/test-servers";
 export interface RunRecord {
   readonly machine: string;
   readonly programs: readonly string[];
+  /** Redlatch's version. */
+  readonly version: string;
   readonly commit: string;
   /** In ISO format. */
   readonly startedAt: string;
@@ -24,11 +26,13 @@ export function startRecord(): RunRecord {
       `ioredis ${readVersion("ioredis")}`,
       `node-redis ${readVersion("redis")}`,
     ],
+    version: readVersion("../../.."),
     commit: commitOfCheckout(),
     startedAt: new Date().toISOString(),
   };
 }
 
+/** @param name - That of a package, or the path of its folder. */
 const readVersion = (name: string): string =>
   createRequire(import.meta.url)(`${name}/package.json`).version;
 

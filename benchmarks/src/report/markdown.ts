@@ -16,19 +16,26 @@ export function renderSection(details: Details, chartPath: string): string {
       : []),
     ...(chart ? [`![${chart.title}. The tables below have the figures.](${chartPath})`] : []),
     ...tables.map(renderTable),
-    ...[...notes, describeRun(details)].map(wrap),
+    ...[...notes, ...describeDisturbance(details), describeRun(details)].map(wrap),
   ].join("\n\n");
 }
 
-function describeRun(details: Details): string {
-  const { scenario, startedAt, commit, machine, programs, counts, otherPrograms } = details;
+function describeDisturbance({ counts, otherPrograms }: Details): string[] {
+  if (counts.planned === 0) return [];
+  return [
+    `Other programs used ${percent(otherPrograms)} of one core, and ${counts.repeated} of ${counts.planned} trials were repeated.`,
+  ];
+}
+
+/** Finds the last paragraph of a section, which `describeRun` has written. */
+export const RUN_PARAGRAPH = /^Measured on \d.*/ms;
+
+function describeRun({ startedAt, version, commit, machine, programs }: Details): string {
   const day = new Date(startedAt).toLocaleDateString("en-GB", {
     dateStyle: "long",
     timeZone: "UTC",
   });
-  const run = `Measured by \`pnpm bench --only ${scenario}\` on ${day}, at commit ${commit}: ${machine}, ${programs.join(", ")}.`;
-  if (counts.planned === 0) return run;
-  return `${run} Other programs used ${percent(otherPrograms)} of one core, and ${counts.repeated} of ${counts.planned} trials were repeated.`;
+  return `Measured on ${day} with Redlatch ${version}, at commit ${commit}: ${machine}, ${programs.join(", ")}.`;
 }
 
 function renderTable({ title, columns, rows }: Table): string {
