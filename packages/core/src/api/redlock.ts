@@ -117,7 +117,8 @@ export class Redlock<Fencing extends boolean = boolean> {
    *
    * Returns null without a request if this `Redlock` object already holds the resource. If several clients split the
    * votes, they retry for at most one `nodeTimeoutMs`. One of them gets the lock, as long as the nodes answer within a
-   * tenth of that time. If the first attempt has used that time up, as in a busy process, the call gets it once more.
+   * tenth of that time. If the first attempt alone takes a whole `nodeTimeoutMs`, as in a busy process, the retries get
+   * another one, unless half of `minHoldMs` has passed.
    *
    * @throws QuorumUnreachableError (QUORUM_UNREACHABLE) if fewer than a majority of the nodes answered: the lock may
    *   be free or held.
