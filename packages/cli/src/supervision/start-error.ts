@@ -3,8 +3,8 @@ import { EXIT_CODES } from "../errors/exit-codes.ts";
 import { ExitError } from "../errors/exit-error.ts";
 
 /**
- * On Windows, Node does not find `npm`, which is a batch file, and refuses `npm.cmd` with EINVAL. Only a shell can start
- * such a file. The user has to ask for that shell, because it interprets the arguments.
+ * On Windows, Node does not find `npm`, which is a batch file, and refuses `npm.cmd` with EINVAL. Only a shell can
+ * start such a file. The user has to ask for that shell, because it interprets the arguments.
  */
 const BATCH_FILE_ADVICE = "For a .cmd or .bat file, such as npm, write -- cmd /c …";
 
