@@ -73,8 +73,8 @@ export const usage: Scenario = {
           `process. The rows take turns in ${counted(rounds, "round")} of ${sliceMs} ms, and the figures are medians. ` +
           "With options, each call passes `{ ttlMs, waitMs }`. Other libraries always get a TTL with each call. For " +
           `the round trip of ${DELAY_MS} ms, a proxy on the same cores delays each reply: a PING took ` +
-          `${median(pingsMs).toFixed(1)} ms. Differences below 15 % are noise, and on loopback a figure ` +
-          "can change by a third from one run to the next.",
+          `${median(pingsMs).toFixed(1)} ms. Within a run, differences below 15 % are noise. ` +
+          "Between runs, a rate can halve or double.",
       ],
       trials: columns,
     };
