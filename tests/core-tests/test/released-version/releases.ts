@@ -22,6 +22,8 @@ const COMMITS = {
   "shared-redlock": "a52622c90858989dae2e9b42b5ebf59c6365dae4",
   /** Version 0.3.0: `outageWaitMs`. */
   "added-outage-wait": "c57061c23013342234295cd159031619a6006e4e",
+  /** Version 0.4.0: timeouts that run in two halves, so that a busy process gets its locks. */
+  "split-timeouts": "6cbf43e9bee565d750b55663956d3b626322bb2f",
 };
 
 export type Release = keyof typeof COMMITS;
