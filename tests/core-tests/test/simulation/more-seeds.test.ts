@@ -1,3 +1,9 @@
-import { testSeeds } from "./seeds.ts";
+import { it } from "vitest";
+import { expectSeed, testSeeds } from "./seeds.ts";
 
 testSeeds(25, 50);
+
+it.each([91_000_061, 129_400_776])(
+  "the simulator accepts that a node has failed if its undo times out before it is sent, seed %i",
+  expectSeed,
+);

@@ -17,7 +17,8 @@ export function testSeeds(from: number, until: number): void {
   }
 }
 
-async function expectSeed(seed: number): Promise<void> {
+/** Fails with the plan and timeline of a seed if it has a violation. */
+export async function expectSeed(seed: number): Promise<void> {
   const result = await simulate({ seed });
   if (result.violations.length > 0) expect.fail(reportOf(await shrink({ seed }, result)));
   expect(result.acquisitions).toBeGreaterThanOrEqual(20);
