@@ -245,8 +245,8 @@ export class Redlock<Fencing extends boolean = boolean> {
    * released, but it succeeds while `minHoldMs` keeps the lock taken. Without `fencing`, it may also succeed if a
    * command of the first acquisition is executed again after the release.
    *
-   * The new lease has the fencing token, owner and TTL of the old one. `maxHoldMs` and `minHoldMs` count from the first
-   * acquisition.
+   * The new lease has the fencing token, owner and TTL of the old one. `maxHoldMs` and `minHoldMs` count from the start
+   * of the attempt that first acquired the lock.
    *
    * @throws LeaseLostError (LEASE_LOST) if the lock is no longer held with this handle.
    * @throws QuorumUnreachableError (QUORUM_UNREACHABLE) if fewer than a majority of the nodes answered. You may try

@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import { createLock, Deployment, KINDS } from "../deployment.ts";
+import { late, only } from "../recording-node.ts";
 import { createSetup, heard } from "../test-setup.ts";
 
 it("minHoldMs leaves the keys in place for the remaining time and keeps no caller waiting", async () => {
@@ -12,6 +14,46 @@ it("minHoldMs leaves the keys in place for the remaining time and keeps no calle
   expect(await setup.run(setup.redlock().tryAcquire("a"))).toBeNull();
   await setup.clock.advance(2_001);
   expect(setup.keys()).toEqual([]);
+});
+
+it("minHoldMs counts from the grant, and the deadline from the start of the attempt", async () => {
+  const setup = createSetup(1);
+  setup.node(0).fault = only("acquire", late(setup.clock, 400));
+  const lease = await setup.run(setup.redlock({ ttlMs: 10_000, minHoldMs: 1_000 }).acquire("a"));
+  expect(lease.remainingMs()).toBeLessThan(10_000 - 400);
+  await setup.release(lease);
+  expect(setup.node(0).memory.dump()["lock:a"]?.remainingMs).toBe(1_000);
+  await setup.clock.advance(1_001);
+});
+
+it.each(KINDS)(
+  "a busy process does not use up the minHoldMs of a %s before its work begins",
+  async (kind) => {
+    const world = new Deployment(3, 10);
+    const lock = createLock(kind, world.redlock({ minHoldMs: 1_000 }));
+    let beganMs = 0;
+    const call = lock.tryUsing(() => {
+      beganMs = world.clock.now;
+    });
+    await world.clock.settle();
+    world.clock.freeze(900);
+    expect((await world.run(call)).ran).toBe(true);
+    await world.run(createLock(kind === "reader" ? "writer" : kind, world.redlock()).acquire());
+    expect(world.clock.now - beganMs).toBeGreaterThanOrEqual(1_000);
+  },
+);
+
+it("minHoldMs of a task that reuses keys counts from when it gets them", async () => {
+  const setup = createSetup(1);
+  const redlock = setup.redlock();
+  const first = await setup.run(redlock.acquire("a"));
+  const next = redlock.acquire("a");
+  await setup.clock.advance(20);
+  await setup.run(first.release());
+  await setup.run((await setup.run(next)).release({ minHoldMs: 1_000 }));
+  expect(setup.sent("acquire")).toHaveLength(1);
+  expect(setup.node(0).memory.dump()["lock:a"]?.remainingMs).toBe(1_000);
+  await setup.clock.advance(1_001);
 });
 
 it("minHoldMs may be longer than the TTL", async () => {
