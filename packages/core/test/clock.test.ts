@@ -46,3 +46,22 @@ it.each([2 ** 31, Infinity])(
     expect(callback).toHaveBeenCalledTimes(0);
   },
 );
+
+it("a timer keeps the process alive until it is cancelled, and is cleared as a background timer", () => {
+  vi.useRealTimers();
+  using set = vi.spyOn(globalThis, "setTimeout");
+  using clear = vi.spyOn(globalThis, "clearTimeout");
+  const cancel = systemClock.after(500, () => {});
+  const timer = set.mock.results[0]!.value;
+  const unref = vi.spyOn(timer, "unref");
+  expect(timer.hasRef()).toBe(true);
+  cancel();
+  expect(unref).toHaveBeenCalledBefore(clear);
+});
+
+it.each([7, undefined])("a timer can be cancelled if setTimeout returns %s", (timer) => {
+  using _set = vi.spyOn(globalThis, "setTimeout").mockReturnValue(timer as never);
+  using clear = vi.spyOn(globalThis, "clearTimeout");
+  systemClock.after(500, () => {})();
+  expect(clear).toHaveBeenCalledWith(timer);
+});
