@@ -4,7 +4,7 @@ import { receivedVotes, type Vote, type VotesByNode } from "../base/vote.ts";
 /** Returns what the votes so far decide, or undefined if they decide nothing yet. */
 export type Decision<Value> = (tally: Tally) => Value | undefined;
 
-/** Rounds begin with this list, because V8 may allocate an array literal in its old generation. */
+/** Rounds begin with this list, because V8 may allocate an array literal in its old generation: see `shortLived`. */
 const NO_CHECKS: readonly (() => void)[] = [];
 
 /** Counts the votes of all nodes on one command, and tells those who wait for a decision. `sendRound` starts one. */

@@ -7,6 +7,7 @@ import type { Round } from "./round.ts";
 import { type TimedRequest, TimedRound } from "./timed-round.ts";
 import { type CancellationRules, WorkerRound } from "./worker-round.ts";
 
+/** No round or callback may keep this object, for the reason that `shortLived` gives. They keep its fields instead. */
 export interface RoundRequest extends TimedRequest, CancellationRules {}
 
 /** Creates a round of the right kind for this runtime, and sends nothing yet. */

@@ -1,4 +1,5 @@
-// Prints how many bytes of each free lock survive a collection of V8's young generation. Arguments: `options`, `burst`.
+// Prints how many bytes of each free lock survive a collection of V8's young generation.
+// Arguments: `options`, `burst`, `three-nodes`.
 
 import { setImmediate } from "node:timers/promises";
 import { GCProfiler, type GCProfilerResult } from "node:v8";
@@ -7,8 +8,10 @@ import { defineNode, Redlock } from "@redlatch/core";
 const LOCKS = 20_000;
 const AT_A_TIME = 16;
 
-const node = defineNode("grants all", () => setImmediate(1), { ordered: true });
-const redlock = new Redlock([node], { onNodeListMismatch: "ignore", nodeTimeoutMs: Infinity });
+const names = process.argv.includes("three-nodes") ? ["a", "b", "c"] : ["a"];
+const grantAll = () => setImmediate(1);
+const nodes = names.map((name) => defineNode(name, grantAll, { ordered: true }));
+const redlock = new Redlock(nodes, { onNodeListMismatch: "ignore", nodeTimeoutMs: Infinity });
 const acquire = (name: string) =>
   redlock.acquire(name, process.argv.includes("options") ? { ttlMs: 60_000 } : undefined);
 

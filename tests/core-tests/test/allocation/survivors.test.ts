@@ -23,3 +23,8 @@ it("locks with options leave about as much to the garbage collector as locks wit
 it("a burst of 200 locks does not keep later locks in memory", async () => {
   expect(await countSurvivors("burst")).toBeLessThan(2 * usualBytes);
 });
+
+it("a burst on three nodes does not keep later locks in memory", async () => {
+  const withoutBurst = await countSurvivors("three-nodes");
+  expect(await countSurvivors("three-nodes", "burst")).toBeLessThan(2 * withoutBurst);
+});
