@@ -3,6 +3,8 @@ export interface Config {
   readonly redisUrls: readonly string[];
   /** The URL of the Redis with the reservations. */
   readonly storeUrl: string;
+  /** The address on which the service listens. */
+  readonly hostname: string;
   readonly port: number;
   /** The number of seats for a show. */
   readonly capacity: number;
@@ -21,7 +23,7 @@ export class ConfigError extends Error {
 
 /** @throws ConfigError that names every missing or wrong variable. */
 export function readConfig(env: Readonly<Record<string, string | undefined>>): Config {
-  const { REDIS_URLS = "", STORE_URL = "", PORT, CAPACITY, LOCK_WAIT_MS } = env;
+  const { REDIS_URLS = "", STORE_URL = "", HOST, PORT, CAPACITY, LOCK_WAIT_MS } = env;
   const faults: string[] = [];
   const wholeNumber = (name: string, text: string, min: number, max: number): number => {
     const value = Number(text);
@@ -44,6 +46,8 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
   const config: Config = {
     redisUrls,
     storeUrl: STORE_URL,
+    // The service authenticates nobody, so other machines reach it only on request.
+    hostname: HOST || "127.0.0.1",
     port: wholeNumber("PORT", PORT || "8000", 0, 65_535),
     capacity: wholeNumber("CAPACITY", CAPACITY || "100", 1, 1_000_000),
     waitMs: wholeNumber("LOCK_WAIT_MS", LOCK_WAIT_MS || "2000", 0, 60_000),

@@ -9,7 +9,7 @@ import { redisSeatStore } from "./seat-store.ts";
 const SHUTDOWN_MS = 10_000;
 
 function start(): void {
-  const { redisUrls, storeUrl, port, capacity, waitMs } = readConfig(Deno.env.toObject());
+  const { redisUrls, storeUrl, hostname, port, capacity, waitMs } = readConfig(Deno.env.toObject());
   const clients = redisUrls.map((url) => createClient({ url }));
   const redlock = new Redlock(
     clients.map((client) => nodeRedisNode(client)),
@@ -25,8 +25,9 @@ function start(): void {
   for (const client of [...clients, storeClient]) client.connect().catch(() => {});
 
   const handler = createHandler({ redlock, store: redisSeatStore(storeClient), capacity });
-  const onListen = ({ port }: { port: number }) => console.log(`listening on port ${port}`);
-  const server = Deno.serve({ port, onListen }, handler);
+  const onListen = (address: { hostname: string; port: number }) =>
+    console.log(`listening on ${address.hostname}:${address.port}`);
+  const server = Deno.serve({ hostname, port, onListen }, handler);
 
   async function stop(): Promise<void> {
     // The server stops first, because `close` refuses the requests that still wait for their lock.

@@ -42,20 +42,20 @@ export class Instance {
   readonly #child: ReturnType<typeof start>;
   readonly #ended: Promise<unknown[]>;
 
-  private constructor(child: ReturnType<typeof start>, ended: Promise<unknown[]>, port: string) {
+  private constructor(child: ReturnType<typeof start>, ended: Promise<unknown[]>, address: string) {
     this.#child = child;
     this.#ended = ended;
-    this.url = `http://127.0.0.1:${port}`;
+    this.url = `http://${address}`;
   }
 
   static async start(env: Environment): Promise<Instance> {
-    const child = start(RUN, { PORT: "0", ...env });
+    const child = start(RUN, { HOST: "", PORT: "0", ...env });
     const ended = once(child, "exit");
     const complaints: string[] = [];
     child.stderr.on("data", (data) => complaints.push(String(data)));
     for await (const line of createInterface({ input: child.stdout })) {
-      const [, port] = /^listening on port (\d+)$/.exec(line) ?? [];
-      if (port) return new Instance(child, ended, port);
+      const [, address] = /^listening on (\S+)$/.exec(line) ?? [];
+      if (address) return new Instance(child, ended, address);
     }
     throw new Error(`the service did not start: ${complaints.join("")}`);
   }
