@@ -1,10 +1,11 @@
-import type { Server } from "node:http";
+import { once } from "node:events";
+import { Agent, get, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Election, type Leadership, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { pollUntil, type ServerPool, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { runBlock } from "./run-block.ts";
 
 const GUIDE = "docs/guides/leader-election.md";
@@ -56,14 +57,36 @@ it("the guide's singleton worker sends from one process, and from the next one a
   await Promise.all(running);
 });
 
+const { startService } = await runBlock<{
+  startService(
+    redlock: Redlock,
+    candidateId: string,
+    shutdown: AbortSignal,
+  ): { server: Server; stopped: Promise<void> };
+}>(GUIDE, "service.ts");
+
+it("the guide's standby closes a connection that it refuses, so that a balancer can send the repetition elsewhere", async () => {
+  await using _leader = await redlock().acquire("orders", { autoExtend: true });
+  const shutdown = new AbortController();
+  const { server, stopped } = startService(redlock(), "standby", shutdown.signal);
+  const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+  onTestFinished(async () => {
+    shutdown.abort();
+    server.close().closeAllConnections();
+    await stopped;
+  });
+  const onConnection = vi.fn();
+  await once(server.on("connection", onConnection).listen(0, "127.0.0.1"), "listening");
+  const { port } = server.address() as AddressInfo;
+  for (let request = 0; request < 3; request++) {
+    const [response] = await once(get({ host: "127.0.0.1", port, agent }), "response");
+    await response.toArray();
+    expect(response.statusCode).toBe(503);
+  }
+  expect(onConnection).toHaveBeenCalledTimes(3);
+});
+
 it("the guide's service answers if it leads, and otherwise says who leads and is ready", async () => {
-  const { startService } = await runBlock<{
-    startService(
-      redlock: Redlock,
-      candidateId: string,
-      shutdown: AbortSignal,
-    ): { server: Server; stopped: Promise<void> };
-  }>(GUIDE, "service.ts");
   const replicas = ["one", "two"].map((name) => {
     const shutdown = new AbortController();
     return { name, shutdown, ...startService(redlock(), name, shutdown.signal) };
