@@ -1,3 +1,7 @@
+import http, { type IncomingMessage, type RequestOptions } from "node:http";
+import https from "node:https";
+import { finished } from "node:stream/promises";
+
 /** A time at which the schedule is due. */
 export interface Tick {
   readonly jobName: string;
@@ -18,17 +22,29 @@ export type Job = (tick: Tick, signal: AbortSignal) => Promise<void>;
 export const callUrl =
   (url: string, replica: string): Job =>
   async (tick, signal) => {
-    const response = await fetch(url, {
-      method: "POST",
-      headers: { "content-type": "application/json", "idempotency-key": tickName(tick) },
-      body: JSON.stringify({ job: tick.jobName, tick: tick.at, replica }),
-      // A redirect may lead to a login page, whose 200 must not count as success.
-      redirect: "manual",
-      signal,
+    const headers = { "content-type": "application/json", "idempotency-key": tickName(tick) };
+    const body = JSON.stringify({ job: tick.jobName, tick: tick.at, replica });
+    const status = await post(url, body, { headers, signal }).catch((error) => {
+      throw signal.reason ?? error;
     });
-    await response.text();
-    if (!response.ok) throw new Error(`${new URL(url).host} answered ${response.status}`);
+    // A redirect may lead to a login page, so it is no success.
+    if (status < 200 || status > 299) throw new Error(`${new URL(url).host} answered ${status}`);
   };
+
+/**
+ * Returns the status when the whole answer has arrived. `fetch` would give up after five minutes, and another replica
+ * would repeat a run that is still going on.
+ */
+async function post(url: string, body: string, options: RequestOptions): Promise<number> {
+  const { request } = new URL(url).protocol === "https:" ? https : http;
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url, { ...options, method: "POST" }, resolve)
+      .on("error", reject)
+      .end(body);
+  });
+  await finished(response.resume());
+  return response.statusCode ?? 0;
+}
 
 /** For a first try without a URL. */
 export const doNothing: Job = async () => {};

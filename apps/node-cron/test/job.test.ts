@@ -1,20 +1,60 @@
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
 import { callUrl } from "../src/job.ts";
 
+/** Does one run against a server that answers in this way. */
+async function run(answer: RequestListener, signal = new AbortController().signal): Promise<void> {
+  const server = createServer(answer);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  onTestFinished(() => server.close().closeAllConnections());
+  const job = callUrl(`http://127.0.0.1:${(server.address() as AddressInfo).port}/job`, "one");
+  await job({ jobName: "report", at: new Date(0), until: new Date() }, signal);
+}
+
+/** Makes Node's `fetch` give up within about a second, instead of after five minutes. */
+async function shortenFetchTimeout(): Promise<void> {
+  await fetch("data:,creates the dispatcher");
+  const key = Symbol.for("undici.globalDispatcher.1");
+  const usual = Reflect.get(globalThis, key);
+  const dispatch = (options: object, handler: object) =>
+    usual.dispatch({ ...options, headersTimeout: 100 }, handler);
+  Reflect.set(globalThis, key, { dispatch });
+  onTestFinished(() => void Reflect.set(globalThis, key, usual));
+}
+
 it.each([301, 302, 303, 307, 308])(
   "a run fails if its URL redirects to a login page with %i",
   async (status) => {
-    const server = createServer((request, response) => {
+    const running = run((request, response) => {
       if (request.url === "/job") response.writeHead(status, { location: "/login" });
       response.end();
     });
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    onTestFinished(() => server.close().closeAllConnections());
-    const job = callUrl(`http://127.0.0.1:${(server.address() as AddressInfo).port}/job`, "one");
-    const tick = { jobName: "report", at: new Date(0), until: new Date() };
-    await expect(job(tick, new AbortController().signal)).rejects.toThrow(`answered ${status}`);
+    await expect(running).rejects.toThrow(`answered ${status}`);
+  },
+);
+
+it("a run waits for a URL that takes longer than `fetch` would wait", async () => {
+  await shortenFetchTimeout();
+  const running = run((_, response) => setTimeout(() => response.end(), 2_500));
+  await expect(running).resolves.toBeUndefined();
+});
+
+it("a run fails if its answer breaks off", async () => {
+  const running = run((_, response) => response.write("half", () => response.destroy()));
+  await expect(running).rejects.toThrow();
+});
+
+it.each(["before", "during"])(
+  "a run throws the reason of a signal that aborts %s the answer",
+  async (when) => {
+    const lease = new AbortController();
+    const reason = new Error("the lock is lost");
+    const running = run((_, response) => {
+      if (when === "during") response.write("half");
+      setTimeout(() => lease.abort(reason), 100);
+    }, lease.signal);
+    await expect(running).rejects.toBe(reason);
   },
 );
