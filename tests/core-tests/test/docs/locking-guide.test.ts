@@ -3,7 +3,7 @@ import { text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import { Redlock } from "@redlatch/core";
 import { memoryNode, virtualClock } from "@redlatch/testing";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { runBlock } from "./run-block.ts";
 
 const GUIDE = "docs/start/locking.md";
@@ -151,4 +151,17 @@ it("the download frees its lock after a minute if its client stops reading", asy
   await clock.advance(61_000);
   expect(await failure).toMatchObject({ cause: { code: "HOLD_LIMIT" } });
   expect(await verdict("archive")).toBe("free");
+});
+
+// From Node 24 on, `pipeline` throws for a closed response, and leaves its source open.
+it("the download opens no file for a client that has left while it waited for the lock", async () => {
+  const redlock = new Redlock([memoryNode()]);
+  const earlier = await redlock.acquire("archive");
+  const open = vi.fn(() => Readable.from(["bytes"]));
+  const response = new PassThrough();
+  const downloading = download(redlock, open, response);
+  response.destroy();
+  await Promise.all([earlier.release(), downloading]);
+  expect(open).not.toHaveBeenCalled();
+  expect((await redlock.inspect("archive")).verdict).toBe("free");
 });
