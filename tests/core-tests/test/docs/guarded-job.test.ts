@@ -57,3 +57,15 @@ it("inspect begins the quarantine, so a rolling restart with it leaves no node t
   const { nodes } = await setup.run(redlock.inspect("any"));
   expect(nodes.map(({ state }) => state)).toEqual(["free", "free", "free"]);
 });
+
+it("the recipe for a scheduled job with the restart guard runs it once if the servers restart when it is due", async () => {
+  for (const { memory } of setup.nodes) {
+    memory.kill();
+    setup.clock.after(3_000, () => memory.restart());
+  }
+  const job = vi.fn(async () => {});
+  const machines = [redlock, setup.redlock({ restartGuard: { maxTtlMs: 30_000 } })];
+  await setup.run(Promise.all(machines.map((machine) => recipe.everyNight(machine, job))));
+  expect(job).toHaveBeenCalledOnce();
+  await setup.clock.advance(EXPIRED_MS);
+});
