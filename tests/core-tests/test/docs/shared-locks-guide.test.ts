@@ -1,4 +1,4 @@
-import type { Redlock } from "@redlatch/core";
+import { FenceGate, type Redlock } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { runBlock } from "./run-block.ts";
@@ -26,4 +26,23 @@ it("the rate limit lets all processes together begin five calls a second, and no
   // A round trip may vary.
   expect(Math.min(...spansMs)).toBeGreaterThan(998);
   expect(startsMs.at(-1)).toBeLessThan(5_000);
+});
+
+it("the example with fencing lets the resource refuse a late write under a permit that another holder has had", async () => {
+  type Save = (permits: readonly string[], token: number) => Promise<void>;
+  type Guide = { write(redlock: Redlock, save: Save): Promise<void> };
+  const { write } = await runBlock<Guide>(GUIDE, "fenced-writers.ts");
+  const deployment = new Deployment(1);
+  const gate = new FenceGate();
+  const writes: (() => void)[] = [];
+  const save: Save = async (permits, token) => {
+    const pass = () => gate.pass(permits[0]!, token);
+    pass();
+    writes.push(pass);
+    await deployment.sleep(1_000);
+  };
+  // Each of the three permits has two holders in turn.
+  const start = () => write(deployment.redlock({ fencing: true }), save);
+  await deployment.run(Promise.all(Array.from({ length: 6 }, start)));
+  expect(writes[0]).toThrow("is stale");
 });
