@@ -1,9 +1,10 @@
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
+import { Redlock as SesamecareRedlock } from "@sesamecare-oss/redlock";
 import { Redis } from "ioredis";
 import { Mutex } from "redis-semaphore";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import type { Locker } from "../src/subject.ts";
 import { redisSemaphore } from "../src/subjects/redis-semaphore.ts";
 import { redlock4 } from "../src/subjects/redlock-4.ts";
@@ -96,3 +97,24 @@ it("redis-semaphore's Mutex on one server and Redlatch exclude each other", asyn
   expect(await theirs.tryAcquire()).toBe(true);
   await theirs.release();
 });
+
+it.each([
+  { settings: {}, database: 0 },
+  { settings: { db: 2 }, database: 2 },
+])(
+  "@sesamecare-oss/redlock with a client for database 2 and the settings $settings excludes Redlatch only in database $database",
+  async ({ settings, database }) => {
+    const connect = (db: number) => {
+      const client = new Redis(pool.servers[0]!.url, { db });
+      onTestFinished(() => client.disconnect());
+      return client;
+    };
+    const resource = `database:${database}`;
+    await new SesamecareRedlock([connect(2)], settings).acquire([resource], TTL_MS);
+    for (const db of [0, 2]) {
+      const ours = new Redlock([ioredisNode(connect(db))], { keyPrefix: "", ttlMs: TTL_MS });
+      const { ran } = await ours.tryUsing(resource, () => {});
+      expect(ran, `in database ${db}`).toBe(db !== database);
+    }
+  },
+);
