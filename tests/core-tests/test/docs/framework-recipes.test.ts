@@ -228,3 +228,13 @@ it("the BullMQ recipe marks a job as completed that finishes after the time limi
   expect(await end(program)).toEqual({ complaints: "", code: 0 });
   expect(await job.getState()).toBe("completed");
 });
+
+it.each(["bullmq-worker.ts", "express-server.ts"])(
+  "the recipe %s throws without REDIS_URL, instead of locking on its own machine",
+  async (name) => {
+    const stub = 'class Redis { constructor() { throw new Error("it connects"); } }';
+    const edit = (code: string) => code.replace(/^import .* from "ioredis";$/m, stub);
+    program = spawnScript(await buildProgram(GUIDE, name, edit), [], { REDIS_URL: "" });
+    expect(await text(program.stderr)).toContain("Error: REDIS_URL is missing");
+  },
+);
