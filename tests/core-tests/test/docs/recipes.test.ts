@@ -57,7 +57,7 @@ it.each([{ name: "lambda.ts" }, { name: "lambda-upstash.ts", edit: appendHandler
     const { handler } = await runBlock<{ handler: Handler }>(LAMBDA, name, undefined, edit);
     const log = vi.spyOn(console, "log").mockReturnValue();
     const render = async (...invoices: string[]) => {
-      const Records = invoices.map((messageId) => ({ messageId, body: messageId }));
+      const Records = invoices.map((messageId) => ({ messageId, body: `${messageId}-body` }));
       const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
       return (await handler({ Records } as SQSEvent, context)).batchItemFailures;
     };
@@ -65,12 +65,12 @@ it.each([{ name: "lambda.ts" }, { name: "lambda-upstash.ts", edit: appendHandler
     const isConnected = async () => (await render("earlier")).length === 0;
     await pollUntil("an invoice is rendered", isConnected, { timeoutMs: 20_000 });
     log.mockClear();
-    const lease = await other.acquire("message:taken");
+    const lease = await other.acquire("invoice:taken-body");
     expect(await render("first", "taken")).toEqual([{ itemIdentifier: "taken" }]);
-    expect(log.mock.calls).toEqual([["rendering", "first"]]);
+    expect(log.mock.calls).toEqual([["rendering", "first-body"]]);
     log.mockRestore();
     // Before the process is frozen, nothing is under way any more.
-    expect(await isFree("message:first")).toBe(true);
+    expect(await isFree("invoice:first-body")).toBe(true);
     await lease.release();
   },
 );
@@ -86,16 +86,20 @@ it.each([
     using log = vi.spyOn(console, "log").mockReturnValue();
     const render = async (...invoices: string[]) => {
       const eventSourceARN = `arn:aws:sqs:eu-west-1:123456789012:${queue}`;
-      const Records = invoices.map((messageId) => ({ messageId, body: messageId, eventSourceARN }));
+      const Records = invoices.map((messageId) => ({
+        messageId,
+        body: `${messageId}-body`,
+        eventSourceARN,
+      }));
       const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
       const { batchItemFailures } = await handler({ Records } as SQSEvent, context);
       return batchItemFailures.map(({ itemIdentifier }) => itemIdentifier);
     };
     await expect.poll(() => render("connects")).toEqual([]);
     log.mockClear();
-    await using _lease = await other.acquire("message:taken");
+    await using _lease = await other.acquire("invoice:taken-body");
     expect(await render("first", "taken", "last")).toEqual(returned);
-    expect(log.mock.calls).toEqual(rendered.map((invoice) => ["rendering", invoice]));
+    expect(log.mock.calls).toEqual(rendered.map((invoice) => ["rendering", `${invoice}-body`]));
   },
 );
 
