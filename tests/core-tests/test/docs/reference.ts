@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 
-const reference = readFileSync(
+export const reference: string = readFileSync(
   new URL("../../../../docs/reference/api.md", import.meta.url),
   "utf8",
 );

@@ -83,13 +83,21 @@ function faultLine(block: CodeBlock, { file, start, messageText }: ts.Diagnostic
   return `${block.file}:${block.line + line}: ${ts.flattenDiagnosticMessageText(messageText, " ")}`;
 }
 
-/** The names that a type or interface of a source file is made of: its properties, or its string members. */
-export function listMembers(path: string, typeName: string): string[] {
+function readExports(path: string): { checker: ts.TypeChecker; exports: ts.Symbol[] } {
   const program = ts.createProgram([path], USER_OPTIONS, createHost(new Map(), USER_OPTIONS));
   const checker = program.getTypeChecker();
-  const source = program.getSourceFile(path);
-  const exports = source && checker.getExportsOfModule(checker.getSymbolAtLocation(source)!);
-  const symbol = exports?.find(({ name }) => name === typeName);
+  const module = checker.getSymbolAtLocation(program.getSourceFile(path)!)!;
+  return { checker, exports: checker.getExportsOfModule(module) };
+}
+
+/** The names of the values and types that a source file exports. */
+export const listExports = (path: string): string[] =>
+  readExports(path).exports.map(({ name }) => name);
+
+/** The names that a type or interface of a source file is made of: its properties, or its string members. */
+export function listMembers(path: string, typeName: string): string[] {
+  const { checker, exports } = readExports(path);
+  const symbol = exports.find(({ name }) => name === typeName);
   if (!symbol) throw new Error(`${path} exports no type ${typeName}`);
   const type = checker.getDeclaredTypeOfSymbol(symbol);
   return type.isUnion()
