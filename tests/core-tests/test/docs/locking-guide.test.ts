@@ -1,9 +1,6 @@
-import { PassThrough, Readable, Writable } from "node:stream";
-import { text } from "node:stream/consumers";
-import { setImmediate } from "node:timers/promises";
 import { Redlock } from "@redlatch/core";
 import { memoryNode, virtualClock } from "@redlatch/testing";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { runBlock } from "./run-block.ts";
 
 const GUIDE = "docs/start/locking.md";
@@ -100,68 +97,4 @@ it("merges in opposite directions take turns, and do not deadlock", async () => 
     Promise.all([mergeTeams(redlock, "a", "b", merge), mergeTeams(other, "b", "a", merge)]),
   );
   expect(steps).toEqual(["begins", "ends", "begins", "ends"]);
-});
-
-it.each([
-  { when: "before the next row", rows: ["first", "second"] },
-  { when: "during the last row", rows: ["first"] },
-])("the export throws if it loses its lock $when", async ({ rows }) => {
-  type Guide = {
-    exportRows(
-      redlock: Redlock,
-      rows: string[],
-      write: (row: string) => Promise<void>,
-    ): Promise<void>;
-  };
-  const { exportRows } = await runBlock<Guide>(GUIDE, "export.ts");
-  const { clock, node, redlock, sleep } = deploy();
-  const written: string[] = [];
-  const exporting = exportRows(redlock, rows, async (row) => {
-    written.push(row);
-    node.flush();
-    await sleep(5_000);
-  });
-  await expect(clock.runUntil(exporting)).rejects.toMatchObject({ code: "LEASE_LOST" });
-  expect(written).toEqual(["first"]);
-});
-
-const { download } = await runBlock<{
-  download(redlock: Redlock, open: () => Readable, response: Writable): Promise<void>;
-}>(GUIDE, "download.ts");
-
-it("the download holds its lock until the stream ends", async () => {
-  const redlock = new Redlock([memoryNode()]);
-  const [source, response] = [new PassThrough(), new PassThrough()];
-  const downloading = download(redlock, () => source, response);
-  source.write("all ");
-  await expect.poll(() => response.readableLength).toBeGreaterThan(0);
-  await setImmediate();
-  expect((await redlock.inspect("archive")).verdict).toBe("held");
-  source.end("bytes");
-  expect(await text(response)).toBe("all bytes");
-  await downloading;
-  expect((await redlock.inspect("archive")).verdict).toBe("free");
-});
-
-it("the download frees its lock after a minute if its client stops reading", async () => {
-  const { clock, redlock, verdict } = deploy();
-  const open = () => Readable.from(["first", "second"]);
-  const stalled = new Writable({ highWaterMark: 1, write() {} });
-  const failure = download(redlock, open, stalled).catch((error) => error);
-  await clock.advance(61_000);
-  expect(await failure).toMatchObject({ cause: { code: "HOLD_LIMIT" } });
-  expect(await verdict("archive")).toBe("free");
-});
-
-// From Node 24 on, `pipeline` throws for a closed response, and leaves its source open.
-it("the download opens no file for a client that has left while it waited for the lock", async () => {
-  const redlock = new Redlock([memoryNode()]);
-  const earlier = await redlock.acquire("archive");
-  const open = vi.fn(() => Readable.from(["bytes"]));
-  const response = new PassThrough();
-  const downloading = download(redlock, open, response);
-  response.destroy();
-  await Promise.all([earlier.release(), downloading]);
-  expect(open).not.toHaveBeenCalled();
-  expect((await redlock.inspect("archive")).verdict).toBe("free");
 });

@@ -5,7 +5,7 @@ import { runBlock } from "./run-block.ts";
 
 const { charge } = await runBlock<{
   charge(redlock: Redlock, invoice: string): Promise<string>;
-}>("docs/start/locking.md", "charge.ts");
+}>("docs/guides/recipes.md", "charge.ts");
 
 afterEach(() => vi.unstubAllGlobals());
 

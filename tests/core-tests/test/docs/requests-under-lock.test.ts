@@ -34,7 +34,7 @@ function importBlock<Module>(document: string, name: string, url: string, limitM
 
 async function charge(url: string, limitMs: number): Promise<string> {
   type Guide = { charge(redlock: Redlock, invoice: string): Promise<string> };
-  const guide = await importBlock<Guide>("docs/start/locking.md", "charge.ts", url, limitMs);
+  const guide = await importBlock<Guide>("docs/guides/recipes.md", "charge.ts", url, limitMs);
   return guide.charge(new Redlock([memoryNode()]), "42");
 }
 
