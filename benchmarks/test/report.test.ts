@@ -35,10 +35,18 @@ it("a section has its chart, tables and method, and says where, when and with wh
   expect(text).toMatch(/!\[Speed.*\]\(speed.svg\)/);
   expect(text).toContain("| subject |  ms |\n| ------- | --: |\n| a       |   1 |");
   expect(text.replaceAll("\n", " ")).toContain(
-    "Mind the gap.  Other programs used 3 % of one core, and 1 of 10 trials were repeated.  " +
-      "Measured on 2 January 2026 with Redlatch 1.2.3, at commit abc: one core, Node 20, Redis 7.",
+    "Mind the gap.  Measured on 2 January 2026 with Redlatch 1.2.3, at commit abc: one core, Node 20, Redis 7.",
   );
   expect(text).not.toContain("not reliable");
+});
+
+it("only the results say how much a run was disturbed, and the page does not", async () => {
+  const paths = await createWorkspace();
+  await report(details, paths);
+  expect(await readFile(join(paths.results, "usage.md"), "utf8")).toContain(
+    "Other programs used 3 % of one core, and 1 of 10 trials were repeated.",
+  );
+  expect(await readFile(paths.page, "utf8")).not.toContain("Other programs used");
 });
 
 it("the prose of a section wraps at 120 columns, but not inside of code", () => {

@@ -16,8 +16,14 @@ export function renderSection(details: Details, chartPath: string): string {
       : []),
     ...(chart ? [`![${chart.title}. The tables below have the figures.](${chartPath})`] : []),
     ...tables.map(renderTable),
-    ...[...notes, ...describeDisturbance(details), describeRun(details)].map(wrap),
+    ...[...notes, describeRun(details)].map(wrap),
   ].join("\n\n");
+}
+
+/** Creates the text for `benchmarks/results`. Unlike the page, it also says how much the run was disturbed. */
+export function renderResults(details: Details, chartPath: string): string {
+  const section = renderSection(details, chartPath);
+  return [`# ${details.title}`, section, ...describeDisturbance(details)].join("\n\n");
 }
 
 function describeDisturbance({ counts, otherPrograms }: Details): string[] {

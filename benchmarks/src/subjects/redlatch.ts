@@ -14,7 +14,7 @@ interface Build {
 /** Redlatch's default, which calls with options pass themselves. */
 const WAIT_MS = 10_000;
 
-/** Returns a build on both drivers, without and with options in each call. The first is on ioredis, without options. */
+/** Returns a build on ioredis, the same with options in each call, and the build on node-redis, in this order. */
 export function createRedlatchSubjects(name: string, load: () => Promise<Build>): Subject[] {
   const create = (driver: Subject["driver"], hasOptions: boolean): Subject => ({
     name: `${name}${driver === "ioredis" ? "" : ` on ${driver}`}${hasOptions ? ", with options" : ""}`,
@@ -30,12 +30,7 @@ export function createRedlatchSubjects(name: string, load: () => Promise<Build>)
       return toLocker(new build.Redlock(nodes), close, () => ({ ttlMs, waitMs }));
     },
   });
-  return [
-    create("ioredis", false),
-    create("ioredis", true),
-    create("node-redis", false),
-    create("node-redis", true),
-  ];
+  return [create("ioredis", false), create("ioredis", true), create("node-redis", false)];
 }
 
 export const redlatch: readonly Subject[] = createRedlatchSubjects("Redlatch", async () => ({

@@ -4,6 +4,9 @@ import type { Driver, Socket } from "./client.ts";
 /**
  * The most commands in one write. The server executes them while the next ones are prepared. With larger writes the two
  * would wait for each other.
+ *
+ * On one server behind a round trip, shared writes cost some throughput: tasks that share a write get their replies
+ * together, so they all wait for the network at the same time, and then for the CPU.
  */
 const AT_ONCE = 32;
 
