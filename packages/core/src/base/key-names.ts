@@ -48,7 +48,8 @@ export function parsePermitName(resource: string): { base: string; permit: numbe
 }
 
 /**
- * The key in which a node stores more about a lock, in the same slot of a Redis Cluster.
+ * The key in which a node stores more about a lock, in the same slot of a Redis Cluster. The usual form `fence:{lock:a}`
+ * would fail for keys that contain braces themselves, and two locks could then share a sibling.
  *
  * @param prefix - Its CRC16 has to be 0, so that it does not change the hash of the key.
  */

@@ -7,8 +7,8 @@ export interface Link<Item> {
 
 /**
  * Items that come and go all the time, in the order of their arrival. A Set would keep them in memory until the next full
- * garbage collection, which doubles the core's CPU time with 64 locks at once
- * (docs/why/decisions/count-pending-work.md).
+ * garbage collection, which doubles the core's CPU time with 64 locks at once: V8 replaces the table of a Set after
+ * every few dozen changes, and the old tables live until that collection.
  */
 export class LinkedList<Item> {
   /** Stands before the first link and after the last one. */

@@ -1,6 +1,7 @@
 /**
  * Counts work in progress, so that `close` can wait for it. Does not store the promises, because they would stay in
- * memory until the next full garbage collection (docs/why/decisions/count-pending-work.md).
+ * memory until the next full garbage collection. The price is that `close` also waits for releases that begin after it
+ * was called. Their timeouts limit that wait.
  */
 export class WaitGroup {
   #count = 0;
