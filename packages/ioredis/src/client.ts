@@ -51,19 +51,36 @@ export interface Driver extends IoredisClient {
   };
   /** Only a Cluster has them. Undocumented, so only name.ts and this file read them. */
   readonly startupNodes?: readonly (string | number | Address)[];
-  /** Of a Cluster: by slot, the address of its master first. Undocumented, so only `minReplicas` needs it. */
+  /** Of a Cluster: by slot, the address of its master first. Undocumented. Without it `minReplicas` is refused. */
   readonly slots?: readonly (readonly string[] | undefined)[];
-  /** Undocumented, so only socket.ts uses it. */
+  /**
+   * Undocumented, so only socket.ts uses it. Without it commands are not batched into one write, the connection keeps
+   * the process alive until the client closes, and ioredis can crash the process if it is closed during a TLS handshake
+   * that fails.
+   */
   readonly stream?: Socket;
+  /**
+   * Undocumented. Without it the connections to Sentinels keep the process alive until the client closes, and a TLS
+   * handshake can crash the process, as without `stream`.
+   */
   readonly connector?: {
-    /** The listed Sentinels and those that they have named. Undocumented, so only discovery.ts reads it. */
+    /**
+     * The listed Sentinels and those that they have named. Undocumented, so only discovery.ts reads it. Without it
+     * locks ask only the listed Sentinels.
+     */
     readonly sentinelIterator?: { readonly sentinels?: readonly Address[] };
-    /** The connections that listen to Sentinels. Undocumented, so only socket.ts uses it. */
+    /**
+     * The connections that listen to Sentinels. Undocumented, so only socket.ts uses it. Without it ioredis 5 and
+     * iovalkey can crash the process when they reconnect to a Sentinel that fails.
+     */
     readonly failoverDetector?: {
       readonly sentinels?: readonly { readonly client: Driver }[];
     } | null;
   };
-  /** Of a Cluster: its connection for subscriptions. Undocumented, so only socket.ts reads it. */
+  /**
+   * Of a Cluster: its connection for subscriptions. Undocumented, so only socket.ts reads it. Without it that
+   * connection keeps the process alive until it closes.
+   */
   readonly subscriber?: { getInstance?(): Driver | null };
   /** Undocumented, so only supervise.ts reads it. Without it there is no warning about `select()`. */
   readonly condition?: { readonly select?: number } | null;
