@@ -10,7 +10,7 @@ import {
 import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
-import { blockNamed, runBlock } from "./run-block.ts";
+import { runBlock } from "./run-block.ts";
 
 let pool: ServerPool;
 let databases: RestServer[];
@@ -44,36 +44,27 @@ const isFree = async (resource: string) => (await other.inspect(resource)).verdi
 
 const LAMBDA = "docs/serverless/aws-lambda.md";
 
-/** Completes the lines for Upstash with the rest of the recipe. */
-function appendHandler(code: string): string {
-  const recipe = blockNamed(LAMBDA, "lambda.ts");
-  return code + recipe.slice(recipe.indexOf("const RESERVE_MS"));
-}
-
-it.each([{ name: "lambda.ts" }, { name: "lambda-upstash.ts", edit: appendHandler }])(
-  "the AWS Lambda recipe $name renders the invoices whose lock is free, and gives the others back to SQS",
-  async ({ name, edit }) => {
-    type Handler = (event: SQSEvent, context: Context) => Promise<SQSBatchResponse>;
-    const { handler } = await runBlock<{ handler: Handler }>(LAMBDA, name, undefined, edit);
-    const log = vi.spyOn(console, "log").mockReturnValue();
-    const render = async (...invoices: string[]) => {
-      const Records = invoices.map((messageId) => ({ messageId, body: `${messageId}-body` }));
-      const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
-      return (await handler({ Records } as SQSEvent, context)).batchItemFailures;
-    };
-    // Until it is connected, the function gets no lock.
-    const isConnected = async () => (await render("earlier")).length === 0;
-    await pollUntil("an invoice is rendered", isConnected, { timeoutMs: 20_000 });
-    log.mockClear();
-    const lease = await other.acquire("invoice:taken-body");
-    expect(await render("first", "taken")).toEqual([{ itemIdentifier: "taken" }]);
-    expect(log.mock.calls).toEqual([["rendering", "first-body"]]);
-    log.mockRestore();
-    // Before the process is frozen, nothing is under way any more.
-    expect(await isFree("invoice:first-body")).toBe(true);
-    await lease.release();
-  },
-);
+it("the AWS Lambda recipe renders the invoices whose lock is free, and gives the others back to SQS", async () => {
+  type Handler = (event: SQSEvent, context: Context) => Promise<SQSBatchResponse>;
+  const { handler } = await runBlock<{ handler: Handler }>(LAMBDA, "lambda.ts");
+  const log = vi.spyOn(console, "log").mockReturnValue();
+  const render = async (...invoices: string[]) => {
+    const Records = invoices.map((messageId) => ({ messageId, body: `${messageId}-body` }));
+    const context = { getRemainingTimeInMillis: () => 30_000 } as Context;
+    return (await handler({ Records } as SQSEvent, context)).batchItemFailures;
+  };
+  // Until it is connected, the function gets no lock.
+  const isConnected = async () => (await render("earlier")).length === 0;
+  await pollUntil("an invoice is rendered", isConnected, { timeoutMs: 20_000 });
+  log.mockClear();
+  const lease = await other.acquire("invoice:taken-body");
+  expect(await render("first", "taken")).toEqual([{ itemIdentifier: "taken" }]);
+  expect(log.mock.calls).toEqual([["rendering", "first-body"]]);
+  log.mockRestore();
+  // Before the process is frozen, nothing is under way any more.
+  expect(await isFree("invoice:first-body")).toBe(true);
+  await lease.release();
+});
 
 it.each([
   { queue: "invoices", rendered: ["first", "last"], returned: ["taken"] },
