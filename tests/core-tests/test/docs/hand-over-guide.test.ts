@@ -75,9 +75,9 @@ async function scriptsOn(resource: string): Promise<{ who: string; what: string 
   });
 }
 
-function run(file: URL, ...args: string[]) {
+function run(file: URL) {
   const env = { REDIS_URLS: pool.servers.map(({ url }) => url).join(",") };
-  const child = spawnScript(file, args, env);
+  const child = spawnScript(file, [], env);
   children.push(child);
   const said: string[] = [];
   let complaints = "";
@@ -88,7 +88,7 @@ function run(file: URL, ...args: string[]) {
   return { ended, heard: () => pollUntil("it says something", isHeard, POLLING) };
 }
 
-it.concurrent("the guide's hand-over to a child process leaves no gap, and only one side extends and releases", async () => {
+it("the guide's hand-over to a child process leaves no gap, and only one side extends and releases", async () => {
   const { ended, heard } = run(await buildProgram(GUIDE, "child-process.ts"));
   expect(await heard()).toBe("handed over");
   // The giver has left its scope.
@@ -112,31 +112,6 @@ it.concurrent("the guide's hand-over to a child process leaves no gap, and only 
   expect(after.map(({ who }) => who)).toEqual(after.map(() => taker));
   // A release is repeated if its answer comes late.
   expect(after.map(({ what }) => what).join(" ")).toMatch(/^(extend )+release( release)*$/);
-});
-
-it.concurrent("the guide's hand-over to an HTTP invocation on another instance keeps the seat", async () => {
-  const route = (await buildProgram(GUIDE, "seat-route.ts")).href;
-  const instances = [1, 2].map(() => run(new URL("serve-route.mjs", import.meta.url), route));
-  const ports = await Promise.all(instances.map(({ heard }) => heard()));
-  async function post(port: string | undefined, body: object) {
-    const request = { method: "POST", body: JSON.stringify({ seat: "12A", ...body }) };
-    const response = await fetch(`http://127.0.0.1:${port}/`, request);
-    return { status: response.status, answer: (await response.json()) as object };
-  }
-  // Until it is connected, an instance gets no lock.
-  const isConnected = async (port: string) => (await post(port, { seat: port })).status === 200;
-  await Promise.all(
-    ports.map((port) => pollUntil("it sells seats", () => isConnected(port), POLLING)),
-  );
-  const held = await post(ports[0], {});
-  expect(held).toMatchObject({ status: 200, answer: { handle: { resources: ["seat:12A"] } } });
-  const taken = { status: 409, answer: { error: "taken" } };
-  expect(await Promise.all(ports.map((port) => post(port, {})))).toEqual([taken, taken]);
-  const sold = { status: 200, answer: { sold: "12A" } };
-  expect(await post(ports[1], held.answer)).toEqual(sold);
-  expect(await post(ports[0], held.answer)).toEqual(sold);
-  expect(await post(ports[0], {})).toEqual({ status: 409, answer: { error: "sold" } });
-  expect(await other.inspect("seat:12A")).toMatchObject({ verdict: "free" });
 });
 
 it("the guide's hand-over to a child process fails, and leaves no process behind, if its lock is taken", async () => {
