@@ -157,3 +157,27 @@ it("overrides replace the redlock of another package", async () => {
   await install(project, join(folder, "nest-locks-1.0.0.tgz"));
   expect(await start(project, "program.cjs")).toBe("ExecutionError\n");
 });
+
+it("the manual's override replaces the redlock of another package, and keeps the other versions of the lockfile", async () => {
+  const wrapper = createProject(
+    { name: "nest-locks", version: "2.0.0", dependencies: { redlock: "5.0.0-beta.2" } },
+    { "index.js": 'module.exports = require("redlock");' },
+  );
+  const project = createProject({}, { "program.cjs": PARENT_OF_RESOURCE_LOCKED });
+  await run(wrapper, "npm", ["pack", "--pack-destination", project]);
+  // npm saves the range ^2.1.1, which has newer versions.
+  await install(project, "./nest-locks-2.0.0.tgz", "ms@2.1.1");
+  const file = `redlatch-redlock-${version}.tgz`;
+  cpSync(join(folder, file), join(project, file));
+
+  const page = readDocument("docs/reference/replacements.md").replace("VERSION", version);
+  const [, json, command] = /```json\n(.*?)```[^`]*`(npm install)`/s.exec(page)!;
+  const { dependencies, overrides } = JSON.parse(json!);
+  const manifest = readJson(project, "package.json");
+  Object.assign(manifest.dependencies, dependencies);
+  writeFileSync(join(project, "package.json"), JSON.stringify({ ...manifest, overrides }));
+  await runLines(project, command!);
+
+  expect(await start(project, "program.cjs")).toBe("ExecutionError\n");
+  expect(readJson(project, "node_modules/ms/package.json").version).toBe("2.1.1");
+});
