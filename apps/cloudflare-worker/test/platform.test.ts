@@ -63,3 +63,10 @@ it("a detached ctx.waitUntil throws, which costs the rest of the work but not th
   expect(rest).toEqual({ unbound: "done", handedOver: expect.any(Number) });
   expect(rest).not.toMatchObject({ handedOver: 0 });
 });
+
+it("a Worker can create an Election inside a request, but not at module level", async () => {
+  expect(await ask("/election")).toEqual({
+    atModuleLevel: expect.stringContaining("global scope"),
+    inRequest: "created",
+  });
+});

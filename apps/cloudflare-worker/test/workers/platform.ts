@@ -1,5 +1,5 @@
 import { Redis } from "@upstash/redis/cloudflare";
-import { Redlock } from "redlatch";
+import { defineNode, Election, Redlock } from "redlatch";
 import { upstashNode } from "redlatch/upstash";
 
 interface Bindings {
@@ -86,6 +86,17 @@ async function handOver(redlock: Redlock, ctx: ExecutionContext): Promise<unknow
   return { refusal, unbound, handedOver };
 }
 
+function tryCreatingElection(): string {
+  const redlock = new Redlock([defineNode("unused", async () => 0)]);
+  try {
+    return new Election(redlock, "created").name;
+  } catch (error) {
+    return String(error);
+  }
+}
+
+const atModuleLevel = tryCreatingElection();
+
 let shared: Redlock | undefined;
 
 /** What docs/serverless/README.md says about Workers, for a test to look at. */
@@ -97,6 +108,9 @@ export default {
       return Response.json(await leaseAndCompute(make(env)));
     }
     if (pathname === "/hand-over") return Response.json(await handOver(make(env), ctx));
+    if (pathname === "/election") {
+      return Response.json({ atModuleLevel, inRequest: tryCreatingElection() });
+    }
     // One Redlock for all requests of the isolate.
     shared ??= make(env);
     const order = await shared.using("turn", { waitMs: 8_000 }, async () => {
