@@ -69,8 +69,10 @@ async function scriptsOn(resource: string): Promise<{ who: string; what: string 
   const told = () => commands.find((line) => line.includes(mark));
   const [, others] = /\[0 (\S+)\]/.exec(await pollUntil("the monitor tells", told, POLLING)) ?? [];
   return commands.flatMap((line) => {
-    const [, who, sum, key] = /\[0 (\S+)\] "evalsha" "(\w+)" "\d" "([^"]+)"/i.exec(line) ?? [];
-    const what = SCRIPTS.find(({ sha }) => sha === sum)?.kind;
+    const [, who, script = '""', key] =
+      /\[0 (\S+)\] "eval(?:sha)?" (".*?") "\d" "([^"]+)"/i.exec(line) ?? [];
+    // After a slow start of the child, its extension is urgent, and sends the text of the script.
+    const what = SCRIPTS.find(({ sha, lua }) => [sha, lua].includes(JSON.parse(script)))?.kind;
     return who && what && who !== others && key === `lock:${resource}` ? [{ who, what }] : [];
   });
 }
