@@ -10,7 +10,7 @@ const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const folder = fileURLToPath(new URL("../../.cache/docs", import.meta.url));
 
 /** The block of a document whose first line is a comment with this file name. */
-export function blockNamed(document: string, name: string): string {
+function blockNamed(document: string, name: string): string {
   const block = codeBlocksIn(root, [document]).find(({ code }) => code.startsWith(`// ${name}\n`));
   if (!block) throw new Error(`${document} has no block that begins with "// ${name}"`);
   return block.code;
