@@ -22,7 +22,7 @@ const FORGET: readonly Step[] = [
 export const nodeForgets: Story = {
   id: "forgets",
   title: "Node forgets",
-  guide: { title: "Failures of nodes", path: "start/safety.html#failures-of-nodes" },
+  guide: { title: "Failures of nodes", path: "why/guarantees.html#failures-of-nodes" },
   conditions: CONDITIONS,
   steps: [
     ...FORGET,

@@ -3,7 +3,7 @@ import { after, atOnce, count, type Story } from "./story.ts";
 export const minorityFails: Story = {
   id: "minority",
   title: "Minority fails",
-  guide: { title: "Failures of nodes", path: "start/safety.html#failures-of-nodes" },
+  guide: { title: "Failures of nodes", path: "why/guarantees.html#failures-of-nodes" },
   conditions: {},
   steps: [
     {
@@ -34,8 +34,8 @@ export const majorityFails: Story = {
   id: "majority",
   title: "Majority fails",
   guide: {
-    title: "When Redis dies",
-    path: "start/safety.html#if-redis-dies-during-your-work",
+    title: "When a lock is lost",
+    path: "start/locking.html#when-a-lock-is-lost",
   },
   conditions: { ttlMs: 2_000, workMs: [2_900, 3_100] },
   steps: [
