@@ -26,7 +26,7 @@ function start(): void {
 
   const handler = createHandler({ redlock, store: redisSeatStore(storeClient), capacity });
   const onListen = (address: { hostname: string; port: number }) =>
-    console.log(`listening on ${address.hostname}:${address.port}`);
+    console.log(`listening on port ${address.port} of ${address.hostname}`);
   const server = Deno.serve({ hostname, port, onListen }, handler);
 
   async function stop(): Promise<void> {

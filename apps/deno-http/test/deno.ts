@@ -54,8 +54,8 @@ export class Instance {
     const complaints: string[] = [];
     child.stderr.on("data", (data) => complaints.push(String(data)));
     for await (const line of createInterface({ input: child.stdout })) {
-      const [, address] = /^listening on (\S+)$/.exec(line) ?? [];
-      if (address) return new Instance(child, ended, address);
+      const [, port, hostname] = /^listening on port (\d+) of (\S+)$/.exec(line) ?? [];
+      if (port) return new Instance(child, ended, `${hostname}:${port}`);
     }
     throw new Error(`the service did not start: ${complaints.join("")}`);
   }
