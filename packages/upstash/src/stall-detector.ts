@@ -16,7 +16,7 @@ export interface SentRequest {
  * many, too, and a request that hangs can stay open for minutes while later ones succeed.
  */
 export class StallDetector {
-  /** The open requests that were sent since the database last showed that it is healthy. */
+  /** The open requests that were sent since the last response outside a stall. */
   readonly #unanswered = new Set<SentRequest>();
   #recoversUntilMs = 0;
 
@@ -30,12 +30,12 @@ export class StallDetector {
     return request;
   }
 
-  /** A request that we have aborted does not show that the database is healthy. */
+  /** A response or a network error shows that requests do not pile up. A request that we have aborted does not. */
   recordEnd(request: SentRequest, { isAborted }: { readonly isAborted: boolean }): void {
     const nowMs = performance.now();
     if (nowMs - request.sentMs >= SLOW_REQUEST_MS) this.#recoversUntilMs = nowMs + RECOVERY_MS;
-    const isHealthy = !isAborted && nowMs >= this.#recoversUntilMs;
-    if (isHealthy) this.#unanswered.clear();
+    const endsStall = !isAborted && nowMs >= this.#recoversUntilMs;
+    if (endsStall) this.#unanswered.clear();
     else this.#unanswered.delete(request);
   }
 }

@@ -86,7 +86,7 @@ export interface CallOptions<Fencing extends boolean = boolean> {
   /**
    * The minimum time for which the lock stays taken, in milliseconds, from 0. If you release it earlier, it stays taken
    * for the rest of that time, and your call does not wait. The time counts from when this process reads the grant. So
-   * the lock stays taken about one round trip longer, or as much longer as the process was frozen before that.
+   * the lock stays taken about one round trip longer, plus the time for which the process was frozen before that.
    *
    * This keeps a short scheduled job from running twice on machines whose clocks differ. Choose about half the job's
    * period: with a whole period, the lock is often still taken when the next run is due, and that run is skipped.

@@ -16,7 +16,7 @@ export interface LeaseHandle {
   readonly ttlMs: number;
   /** The fencing token, if the lease has one. */
   readonly fencingToken?: number;
-  /** When the lock was acquired, in milliseconds since the epoch, by the clock of the first process. */
+  /** When the acquisition began, in milliseconds since the epoch, by the clock of the first process. */
   readonly heldSinceMs: number;
   /**
    * The time from the acquisition until the keys expire, in milliseconds. `restore` subtracts the remaining time that
