@@ -1,9 +1,11 @@
 import { Redlock, type RedlockOptions } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { startServers } from "@redlatch/test-servers";
+import { Chance } from "@redlatch/testing/simulator";
 import { Redis } from "ioredis";
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
+import { heard } from "../memory/test-setup.ts";
 import { runBlock } from "./run-block.ts";
 
 const guide = await runBlock<{
@@ -20,9 +22,13 @@ describe.each([1, 3])("on %i nodes", (nodes) => {
     deployment = new Deployment(nodes);
   });
 
+  const chance = new Chance(1);
   let tokens = 0;
   // `inspect` names a holder only if its token is as long as the inspector's own.
-  const random = { uniform: () => 0.5, token: () => String(++tokens).padStart(22, "t") };
+  const random = {
+    uniform: () => chance.uniform(),
+    token: () => String(++tokens).padStart(22, "t"),
+  };
   const start = (options?: RedlockOptions) => deployment.redlock({ random, ...options });
 
   // Each request reaches a new process, unless a test names one.
@@ -83,6 +89,38 @@ describe.each([1, 3])("on %i nodes", (nodes) => {
     await expect(giveUp("ann")).rejects.toThrow("Redis is down");
     for (const server of deployment.servers) server.restart({ persistence: "all" });
     expect([await keep("bob"), await keep("ann")]).toEqual([false, true]);
+  });
+
+  it("`keep` takes the lock if it is released right after the refusal", async () => {
+    await keep("ann");
+    const redlock = start();
+    redlock.on("refused", loseLocks);
+    expect(await keep("ann", redlock)).toBe(true);
+  });
+
+  it("`keep` asks only once for the lock of another owner", async () => {
+    await keep("ann");
+    const redlock = start();
+    const refusals = heard(redlock, "refused");
+    expect(await keep("bob", redlock)).toBe(false);
+    expect(refusals).toHaveLength(1);
+  });
+
+  it("simultaneous requests of one owner all get the lock, even if they split the votes", async () => {
+    for (let round = 0; round < 20; round++) {
+      const requests = Array.from({ length: 6 }, () => guide.keep(start(), `${round}`, "ann"));
+      expect(await deployment.run(Promise.all(requests))).not.toContain(false);
+    }
+  });
+
+  it("`giveUp` throws if Redis goes down before the release", async () => {
+    await keep("ann");
+    const redlock = start();
+    redlock.on("acquired", () => {
+      for (const server of deployment.servers) server.kill();
+    });
+    const call = deployment.run(guide.giveUp(redlock, NAME, "ann"));
+    await expect(call).rejects.toThrow("Redis is down");
   });
 
   it("`keep` cannot extend a lock on a Redlock with fencing, because its handle has no fencing token", async () => {
