@@ -43,6 +43,8 @@ async function post(url: string, body: string, options: RequestOptions): Promise
       .end(body);
   });
   await finished(response.resume());
+  // If the answer has no length, an abort looks like its end.
+  options.signal?.throwIfAborted();
   return response.statusCode ?? 0;
 }
 

@@ -43,16 +43,17 @@ it("a run waits for a URL that takes longer than `fetch` would wait", async () =
 
 it("a run fails if its answer breaks off", async () => {
   const running = run((_, response) => response.write("half", () => response.destroy()));
-  await expect(running).rejects.toThrow();
+  await expect(running).rejects.toMatchObject({ code: "ECONNRESET" });
 });
 
-it.each(["before", "during"])(
-  "a run throws the reason of a signal that aborts %s the answer",
+it.each(["before the answer", "during the answer", "during an answer without a length"])(
+  "a run throws the reason of a signal that aborts %s",
   async (when) => {
     const lease = new AbortController();
     const reason = new Error("the lock is lost");
     const running = run((_, response) => {
-      if (when === "during") response.write("half");
+      if (when.endsWith("without a length")) response.removeHeader("transfer-encoding");
+      if (when.startsWith("during")) response.write("half");
       setTimeout(() => lease.abort(reason), 100);
     }, lease.signal);
     await expect(running).rejects.toBe(reason);
