@@ -8,7 +8,7 @@ type Handler = (event: SQSEvent, context: Context) => Promise<SQSBatchResponse>;
 
 const RECIPE_TTL_MS = 15_000;
 
-it("the AWS Lambda recipe does not wait for the keys on a hung server to expire", async () => {
+it("the AWS Lambda recipe does not wait for the keys on hung servers to expire, even if they are the majority", async () => {
   await using pool = await startServers(3);
   vi.stubEnv("REDIS_URLS", pool.servers.map(({ url }) => url).join(","));
   const log = vi.spyOn(console, "log").mockReturnValue();
@@ -32,4 +32,10 @@ it("the AWS Lambda recipe does not wait for the keys on a hung server to expire"
   const startMs = performance.now();
   expect(await render("first", "second", "third")).toEqual([]);
   expect(performance.now() - startMs).toBeLessThan(RECIPE_TTL_MS / 3);
+
+  using _errors = vi.spyOn(console, "error").mockReturnValue();
+  await Promise.all([pool.servers[0]!.hang(), pool.servers[1]!.hang()]);
+  const outageMs = performance.now();
+  expect(await render("fourth")).toEqual([{ itemIdentifier: "fourth" }]);
+  expect(performance.now() - outageMs).toBeLessThan(RECIPE_TTL_MS * 0.7);
 });

@@ -101,6 +101,23 @@ it("the recipe for a cache shares a failure for a second, and a price for a minu
   }
 });
 
+it("the recipe for a cache serves its waiting callers if the loading process crashes", async () => {
+  const { getPrice } = await runBlock<{
+    getPrice(redlock: Redlock, id: string, load: () => Promise<number>): Promise<number>;
+  }>(GUIDE, "cache.ts");
+  const { deployment, callEverywhere } = setUp();
+  using _now = vi.spyOn(Date, "now").mockImplementation(() => deployment.clock.wallMs());
+  // Like a crashed process, this one neither extends nor releases its lock.
+  const crashed = deployment.redlock({ autoExtend: false });
+  crashed.on("lost", () => {});
+  getPrice(crashed, "7", () => new Promise(() => {})).catch(() => {});
+  await deployment.clock.advance(100);
+  const load = vi.fn(() => deployment.sleep(1_000).then(() => 5));
+  const prices = await callEverywhere((redlock) => getPrice(redlock, "7", load));
+  expect(new Set(prices)).toEqual(new Set([5]));
+  expect(load).toHaveBeenCalledTimes(1);
+});
+
 it.each(["is down", "hangs", "goes down during a load"])(
   "the recipe for a cache asks the source soon if Redis %s",
   async (fault) => {
