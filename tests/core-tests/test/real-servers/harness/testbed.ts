@@ -18,7 +18,7 @@ const OCCUPIED_MS = 120_000;
 /** Connecting takes seconds on a busy machine. */
 const CONNECTED_WITHIN_MS = 30_000;
 
-/** The servers of one file of rows; what a test adds to them or breaks is undone after it. */
+/** The servers of one group of tests. Whatever a test adds to them or breaks is undone after it. */
 export class Testbed {
   readonly ttlMs: number;
   readonly #harness: Harness;
