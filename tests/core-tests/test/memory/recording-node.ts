@@ -122,5 +122,16 @@ export const lateRefusal =
     throw new Error(`ECONNRESET ${node}`);
   };
 
+/** Executed at once, answered when the test calls `read`, as if a busy process had not read its sockets until then. */
+export function unread() {
+  const answers: (() => void)[] = [];
+  const fault: Fault = async (_, execute) => {
+    const reply = await execute();
+    await new Promise<void>((resolve) => answers.push(resolve));
+    return reply;
+  };
+  return { fault, read: () => answers.splice(0).forEach((answer) => void answer()) };
+}
+
 export const pause = (clock: Clock, ms: number): Promise<void> =>
   new Promise((resolve) => void clock.after(ms, resolve, true));

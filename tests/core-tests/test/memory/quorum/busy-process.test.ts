@@ -1,18 +1,7 @@
 import { expect, it } from "vitest";
 import { fenceKey } from "../../../../../packages/core/test/scripts.ts";
-import { type Fault, late, lost, only } from "../recording-node.ts";
+import { type Fault, late, lost, only, unread } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
-
-/** Answers that have arrived, but are read only when the process comes to its sockets. */
-function unread() {
-  const answers: (() => void)[] = [];
-  const fault: Fault = async (_, execute) => {
-    const reply = await execute();
-    await new Promise<void>((resolve) => answers.push(resolve));
-    return reply;
-  };
-  return { fault, read: () => answers.splice(0).forEach((answer) => void answer()) };
-}
 
 /** Commands that leave only when the process comes to its sockets, and are answered 30 ms later. */
 function unsent(setup: TestSetup) {

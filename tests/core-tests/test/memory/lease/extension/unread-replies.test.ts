@@ -1,7 +1,7 @@
 import { type Lease, Semaphore } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { afterMicrotasks } from "../../microtasks.ts";
-import { type Fault, lost, only, slowReply } from "../../recording-node.ts";
+import { lost, only, slowReply, unread } from "../../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../../test-setup.ts";
 
 /** Three nodes with one connection to each. */
@@ -9,17 +9,6 @@ function orderedSetup(): TestSetup {
   const setup = createSetup(3);
   for (const node of setup.nodes) Object.assign(node, { ordered: true });
   return setup;
-}
-
-/** Answers that have arrived, but are read only when the process comes to its sockets. */
-function unread() {
-  const answers: (() => void)[] = [];
-  const fault: Fault = async (_, execute) => {
-    const reply = await execute();
-    await new Promise<void>((resolve) => answers.push(resolve));
-    return reply;
-  };
-  return { fault, read: () => answers.splice(0).forEach((answer) => void answer()) };
 }
 
 /** The process computes for so long; then its event loop runs timers first, as loops do. */
