@@ -187,6 +187,7 @@ describe.each(drivers)("$driver", ({ driver, make }) => {
   });
 });
 
+// This is the control of "the reason of the client's own signal is never taken for a reply".
 describe("the client's own handling of a signal", () => {
   const newest = drivers[0].make;
   it.each([1, "OK"])(
