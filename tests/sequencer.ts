@@ -1,10 +1,12 @@
 import { existsSync } from "node:fs";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
+/** These files mostly wait, but for so long that they would run alone at the end if they started in their turn. */
+const FIRST = ["packages/redis-semaphore/test/scenarios.test.ts"];
+
 /** The files that keep a core busy for a long time, longest first. Most others wait for servers much of the time. */
 const BUSY = [
   "tests/core-tests/test/mutations/mutations.test.ts",
-  "tests/install/test/documented-commands.test.ts",
   "tests/install/test/install.test.ts",
   "tests/install/test/demo.test.ts",
   "tests/core-tests/test/released-version/command-line.test.ts",
@@ -12,6 +14,7 @@ const BUSY = [
   "tests/core-tests/test/released-version/shared-locks.test.ts",
   "tests/core-tests/test/simulation/more-seeds.test.ts",
   "tests/install/test/aliases.test.ts",
+  "tests/install/test/documented-commands.test.ts",
   "tests/core-tests/test/differential/memory-node.test.ts",
   "tests/core-tests/test/memory/waiting/fairness.slow.test.ts",
   "tests/core-tests/test/simulation/reporting.test.ts",
@@ -40,24 +43,32 @@ const SPREAD_SHARE = 0.85;
  */
 export class SpreadingSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    checkBusyFilesExist();
-    const busy = BUSY.flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
-    const order = await super.sort(files.filter((file) => !busy.includes(file)));
+    checkListedFilesExist();
+    const first = findFiles(files, FIRST);
+    const busy = findFiles(files, BUSY);
+    const others = files.filter((file) => !first.includes(file) && !busy.includes(file));
+    const order = await super.sort(others);
     const lastPlace = order.length * SPREAD_SHARE;
     for (const [index, file] of busy.entries()) {
       // The gaps shrink as the files get shorter.
       const share = (index / busy.length) ** 0.75;
       order.splice(index + Math.round(share * lastPlace), 0, file);
     }
-    return order;
+    return [...first, ...order];
   }
 }
 
-function checkBusyFilesExist(): void {
-  const missing = BUSY.filter((path) => !existsSync(new URL(`../${path}`, import.meta.url)));
+function findFiles(files: TestSpecification[], paths: string[]): TestSpecification[] {
+  return paths.flatMap((path) => files.filter(({ moduleId }) => moduleId.endsWith(path)));
+}
+
+function checkListedFilesExist(): void {
+  const missing = [...FIRST, ...BUSY].filter(
+    (path) => !existsSync(new URL(`../${path}`, import.meta.url)),
+  );
   if (missing.length > 0) {
     throw new Error(
-      `Update BUSY in tests/sequencer.ts. These files do not exist: ${missing.join(", ")}`,
+      `Update the lists in tests/sequencer.ts. These files do not exist: ${missing.join(", ")}`,
     );
   }
 }
