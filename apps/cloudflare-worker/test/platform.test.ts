@@ -33,7 +33,7 @@ const ask = async (path: string) => {
 };
 
 interface Look {
-  /** From the moment before it was asked for to its deadline, by a clock that goes. */
+  /** The time from just before the acquisition to the lease's deadline, by a running clock. */
   readonly lastsMs: number;
   readonly ageMs: number;
   readonly remainingMs: number;

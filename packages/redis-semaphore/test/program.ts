@@ -49,7 +49,7 @@ async function releaseAll(locks: readonly Lock[]): Promise<void> {
   for (const lock of locks) if (lock.isAcquired) await lock.release();
 }
 
-/** Semaphores were subclasses of mutexes. */
+/** In redis-semaphore, a semaphore is a subclass of Mutex, so this function has to accept both. */
 async function runWith<Value>(lock: Mutex, work: () => Promise<Value>): Promise<Value> {
   await lock.acquire();
   try {

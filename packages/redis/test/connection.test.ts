@@ -107,7 +107,7 @@ describe.each(drivers)("a client of $driver", ({ BasicClientSideCache, createCli
     const sent = outcome(send(node, ["GET", "a"]));
     await pause(30);
     for (const spy of used) expect(spy).not.toHaveBeenCalled();
-    // It would wait for a command of its own (the trap).
+    // close() would wait if the command were on the client's own connection.
     expect(await outcome(client.close(), 200)).toBeUndefined();
     expect(await sent).toMatchObject({ message: expect.stringContaining("not connected") });
     expect(await outcome(send(node, ["GET", "a"]), 20)).toMatchObject({

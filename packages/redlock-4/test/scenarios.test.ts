@@ -182,7 +182,7 @@ describe.each(cases)("$name with $driver", ({ Redlock, connect, ...differences }
       }
     }));
 
-  it("no clients are refused", () => {
+  it("a Redlock without clients is refused", () => {
     expect(() => new Redlock([])).toThrow("at least one");
   });
 });

@@ -38,7 +38,7 @@ function cacheByUrlAndBody(): readonly string[] {
 }
 
 describe.each(drivers)("behind a cache of POST requests, $driver", ({ make }) => {
-  it("has every extension of a lease executed", async () => {
+  it("every extension of a lease reaches the database behind a cache", async () => {
     cacheByUrlAndBody();
     const redlock = new Redlock([upstashNode(make({ url: rest.url, token: TOKEN }))], {
       ttlMs: 60_000,

@@ -122,7 +122,7 @@ describe.each(drivers)("$driver", ({ driver, make }) => {
       controller.abort(reason);
       expect(await sent).toBeInstanceOf(Error);
       expect(await outcome(send(node, ["EVAL", INCREMENT, "1", "n"]))).toBeInstanceOf(Error);
-      // It was for the user's calls: a lock can still be released.
+      // The client's signal applies only to the user's commands, so a lock can still be released.
       expect(await send(node, ["EVAL", INCREMENT, "1", "n"])).toBe(3);
     },
   );

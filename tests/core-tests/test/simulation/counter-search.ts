@@ -21,13 +21,13 @@ export const RULES: Rules = { ask: CAMPAIGN.lua, options: {}, hasReplica: true }
 
 /** What became of one course of events. */
 export interface Course {
-  /** Whoever began to lead while somebody else believed in itself. */
+  /** The processes that began to lead while another one still considered itself the leader. */
   readonly overlaps: readonly string[];
   /** Of all leaders, in order. */
   readonly terms: readonly number[];
   /** How long after the last fault there was a leader, in milliseconds. */
   readonly emptyMs: number;
-  /** How many believed in themselves when the faults were long over. */
+  /** How many processes considered themselves the leader long after the last fault. */
   readonly leaders: number;
 }
 

@@ -22,7 +22,7 @@ export class World {
   readonly chance: Chance;
   /** Whether anything may go wrong (any more). */
   isFaulty = true;
-  /** Whoever began to lead while somebody else believed in itself. */
+  /** The processes that began to lead while another one still considered itself the leader. */
   readonly overlaps: string[] = [];
   /** Of all leaders, in order. */
   readonly terms: number[] = [];

@@ -36,28 +36,28 @@ describe("faults that the search finds", () => {
   const found = (changed: Partial<Rules>, offsets: readonly number[]): unknown =>
     search(offsets, { ...RULES, ...changed }, 14).violation;
 
-  it("a later holder can get no larger token if an equal candidate counts as stored", () => {
+  it("fencing tokens can fail to grow if an equal candidate counts as stored", () => {
     const rule = "largest >= proposal";
     const acquire = without(RULES.acquire, rule, "largest > proposal");
     expect(found({ acquire }, [1, 1])).toBeDefined();
   });
 
-  it("a later holder can get no larger token if nodes do not compare a candidate with their fence", () => {
+  it("fencing tokens can fail to grow if nodes do not compare a candidate with their fence", () => {
     const acquire = without(RULES.acquire, "isFar or largest >= proposal", "isFar");
     expect(found({ acquire }, [1, 0])).toBeDefined();
   });
 
-  it("a later holder can get no larger token if a token is returned before it is stored", () => {
+  it("fencing tokens can fail to grow if a token is returned before it is stored", () => {
     expect(found({ storesFirst: false }, [0, 0])).toBeDefined();
   });
 
-  it("a later holder can get no larger token if a token is stored on nodes that another client holds", () => {
+  it("fencing tokens can fail to grow if a token is stored on nodes that another client holds", () => {
     const rule = "return ours, 'held ' .. redis.call('PTTL', key) .. ' ' .. holder, number";
     const extend = without(RULES.extend, rule, "ours = ours + 1");
     expect(found({ extend }, [0, 1])).toBeDefined();
   });
 
-  it("a later holder can get no larger token if a node loses its data", () => {
+  it("fencing tokens can fail to grow if a node loses its data", () => {
     expect(found({ forgets: true }, [1, 0])).toBeDefined();
   });
 });

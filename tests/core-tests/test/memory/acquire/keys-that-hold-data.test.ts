@@ -6,7 +6,7 @@ import { createSetup, heard } from "../test-setup.ts";
 const SECRET = "4111-1111";
 
 it.each([1, 3])(
-  "data under the name of a lock is not told, but that the key never expires: %i nodes",
+  "an error hides the data under a lock's name, and says that the key never expires: %i nodes",
   async (nodes) => {
     const setup = createSetup(nodes);
     for (const { memory } of setup.nodes) memory.execute(["SET", "card", SECRET]);
@@ -25,7 +25,7 @@ it.each([1, 3])(
 );
 
 it.each([SECRET, "anna:secret", "sk_live_51H8xJ2eZvKYlo2C0aBcDeFg", '{"card":4111}'])(
-  "data that expires, such as %j, is not told, but for how long it stays",
+  "an error hides data that expires, such as %j, and says how long it stays",
   async (data) => {
     const setup = createSetup(3);
     for (const { memory } of setup.nodes) memory.execute(["SET", "card", data, "PX", "5000"]);
@@ -42,7 +42,7 @@ it.each([SECRET, "anna:secret", "sk_live_51H8xJ2eZvKYlo2C0aBcDeFg", '{"card":411
   },
 );
 
-it("the holder of a lock is told by its token and its owner", async () => {
+it("an error and inspect report the token and the owner of a lock's holder", async () => {
   const setup = createSetup(3);
   const create = () =>
     new Redlock(setup.nodes, { clock: setup.clock, keyPrefix: "", owner: "me: 1" });
@@ -57,7 +57,7 @@ it("the holder of a lock is told by its token and its owner", async () => {
   await setup.release(lease);
 });
 
-it("a hash under the name of a lock is told, and what to do about it", async () => {
+it("a hash under a lock's name causes an error that says what to do", async () => {
   const setup = createSetup(1);
   setup.node(0).memory.execute(["HSET", "card", "number", SECRET]);
   const error = await setup.failure(

@@ -231,17 +231,20 @@ describe("a listener for an event that does not exist", () => {
     ["leaseLost", "lost"],
     ["clientError", "error"],
     ["node-failed", "nodeFailed"],
-  ])("is accepted with one warning: %s, which names %s", (name, nearest) => {
-    expect(listen(name, 3)).toEqual([
-      `redlatch: there is no event "${name}": did you mean "${nearest}"?`,
-    ]);
-  });
+  ])(
+    "a listener for the unknown event %s causes one warning, which suggests %s",
+    (name, nearest) => {
+      expect(listen(name, 3)).toEqual([
+        `redlatch: there is no event "${name}": did you mean "${nearest}"?`,
+      ]);
+    },
+  );
 
-  it("is told all events if none is alike", () => {
+  it("the warning about an unknown event lists all events if none is similar", () => {
     expect(listen("zzz")).toEqual([expect.stringMatching(/"zzz": there are attempt, acquired, /)]);
   });
 
-  it("is no such listener for an event that exists", () => {
+  it("a listener for an event that exists causes no warning", () => {
     for (const name of ["lost", "error"]) expect(listen(name)).toEqual([]);
   });
 });

@@ -445,7 +445,7 @@ it("a command that is executed twice stores nothing the second time, and leaves 
   for (const node of setup.nodes) node.fault = only("acquire", twice);
   const candidate = timeUs(setup);
   const lease = await redlock.acquire("a");
-  // Its answers tell of no candidate that was stored: another round makes sure.
+  // The second replies do not confirm that the candidate was stored, so another round stores a larger token.
   expect(lease.votes[0]).toMatchObject({ outcome: "granted", fence: candidate });
   expect(lease.fencingToken).toBe(candidate + 1);
   await setup.release(lease);

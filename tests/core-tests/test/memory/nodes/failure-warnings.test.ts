@@ -22,7 +22,7 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-it("who waits for servers that are down learns of it within 2 s, once for each", async () => {
+it("a waiting call warns within 2 s, once for each server that is down", async () => {
   nodes[0]?.kill();
   nodes[1]?.hang();
   redlock.acquire("a", { waitMs: Number.POSITIVE_INFINITY }).catch(() => {});
@@ -38,7 +38,7 @@ it("who waits for servers that are down learns of it within 2 s, once for each",
   expect(warn).toHaveBeenCalledTimes(2);
 });
 
-it("who uses one server under two names learns of it, once", async () => {
+it("one server under two names causes one warning", async () => {
   const [server, , other] = nodes as [MemoryNode, MemoryNode, MemoryNode];
   const pair = { name: "second-name", send: server.send.bind(server) };
   const paired = new Redlock([server, pair, other]);
@@ -126,7 +126,7 @@ it("nothing is printed in simulated time", async () => {
   expect(warn).not.toHaveBeenCalled();
 });
 
-it("who has to wait learns that a node refuses the key of the line", async () => {
+it("a waiting call warns if a node refuses the key of the line", async () => {
   const restricted = new Redlock(
     nodes.map((node) => ({
       name: node.name,

@@ -293,7 +293,7 @@ describe("nodes", () => {
     expect(make).not.toThrow(/secret/);
   });
 
-  it("nodes may not be outside an array, or none: the error says so", () => {
+  it("a Redlock refuses a node outside an array, and an empty array", () => {
     for (const nodes of [node("a"), []]) {
       expect(() => new Redlock(nodes as never)).toThrow(
         "nodes must be an array of at least one RedisNode",

@@ -101,7 +101,7 @@ describe("a call with a weight", () => {
     );
   });
 
-  it("exists nowhere else", async () => {
+  it("a weight is refused everywhere except in a call of a Semaphore", async () => {
     const redlock = createSetup(1).redlock();
     const options = { weight: 2 } as object;
     const message = "weight can only be set in a call of a Semaphore";

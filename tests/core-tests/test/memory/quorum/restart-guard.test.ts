@@ -143,7 +143,7 @@ it("a node that restarts in quarantine begins its quarantine again", async () =>
   expect(await isFree(setup, redlock)).toBe(true);
 });
 
-it("a node abstains for no longer if its clock was years ahead when it came back", async () => {
+it("a node abstains only for maxTtlMs even if its clock was years ahead when it came back", async () => {
   const setup = createSetup(1);
   const redlock = await guarded(setup);
   const { memory } = setup.node(0);
@@ -154,7 +154,7 @@ it("a node abstains for no longer if its clock was years ahead when it came back
   expect(await isFree(setup, redlock)).toBe(true);
 });
 
-it("a node with durable votes after a restart, and abstains only if its marker is missing", async () => {
+it("with durable: true, a restarted node abstains only if its marker is missing", async () => {
   const setup = createSetup(1);
   const redlock = await guarded(setup, { restartGuard: { maxTtlMs: 10_000, durable: true } });
   setup.node(0).memory.restart({ persistence: "all" });

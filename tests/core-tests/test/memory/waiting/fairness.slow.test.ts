@@ -48,7 +48,7 @@ async function attemptUntilAcquired(
   return order;
 }
 
-/** What the process got that got least, of the mean. */
+/** The fewest sections that any process got, relative to the mean. */
 function leastSections(order: readonly number[], processes: number): number {
   const counts = Array.from({ length: processes }, () => 0);
   for (const process of order) counts[process]!++;

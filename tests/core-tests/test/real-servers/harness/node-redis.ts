@@ -6,7 +6,7 @@ import type { Connection, Harness } from "./harness.ts";
 export function connect(url: string, name: string): Connection {
   const client = createClient({ url });
   const node = nodeRedisNode(client, { name });
-  // Why it failed is the cause of the votes that fail.
+  // The failed votes report why the client could not connect.
   client.connect().catch(() => {});
   return { node, unref: () => client.unref(), close: () => client.destroy() };
 }

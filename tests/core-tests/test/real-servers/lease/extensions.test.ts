@@ -16,7 +16,7 @@ describe(`an extension (${harness.title})`, () => {
   ): Promise<void> {
     const { deadline } = lease;
     const [, , third] = await bed.ttlsMs("a");
-    // An extension in between moves the belief, and had moved the keys' expiry after they were asked.
+    // If the lease was extended meanwhile, the TTLs that were read are out of date.
     if (lease.deadline !== deadline) return;
     expect(third).toBeGreaterThanOrEqual(lease.remainingMs());
   }

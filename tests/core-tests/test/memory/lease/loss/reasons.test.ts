@@ -65,7 +65,7 @@ it.each([
   },
 );
 
-it("A lease that expires names its TTL, which may have been meant in seconds", async () => {
+it("a lease that expires names its TTL, which may have been meant in seconds", async () => {
   const setup = createSetup(3);
   const lease = await setup.run(setup.redlock({ ttlMs: 30 }).acquire("a"));
   await setup.clock.advance(30);
