@@ -205,7 +205,7 @@ it("an abort at any moment before a restored lease is reported rejects with its 
     for (const node of setup.nodes) node.fault = undefined;
     await setup.release(seen.value ?? (await setup.run(redlock.restore(handle))));
   }
-  // The aborts cover every moment from before the deciding answer until after the lease is reported.
+  // The aborts cover every moment from before the deciding answer counts until after the lease is reported.
   expect(told).toEqual([...told].sort());
   expect(new Set(told).size).toBe(2);
 });

@@ -42,7 +42,7 @@ it.each([SECRET, "anna:secret", "sk_live_51H8xJ2eZvKYlo2C0aBcDeFg", '{"card":411
   },
 );
 
-it("an error and inspect report the token and the owner of a lock's holder", async () => {
+it("an error and inspect() report the token and the owner of a lock's holder", async () => {
   const setup = createSetup(3);
   const create = () =>
     new Redlock(setup.nodes, { clock: setup.clock, keyPrefix: "", owner: "me: 1" });
