@@ -1,7 +1,7 @@
 import { it } from "vitest";
 import { expectSeed, testSeeds } from "./seeds.ts";
 
-testSeeds(25, 50);
+testSeeds(5, 50);
 
 it.each([91_000_061, 129_400_776])(
   "the simulator accepts that a node has failed if its undo times out before it is sent, seed %i",
