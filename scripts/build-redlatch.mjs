@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import { rollup } from "rollup";
 import { dts } from "rollup-plugin-dts";
 import { recordBuild } from "./build-state.mjs";
 import { bundledLicences } from "./bundled-licences.mjs";
+import { markTypes } from "./mark-types.mjs";
 import { inRepository, root } from "./repository.mjs";
 import { listModules, listRedlatchModules, toAliases } from "./workspace.mjs";
 
@@ -118,29 +118,10 @@ function renamePackages() {
   }
 }
 
-/**
- * Marks classes of which only the type is exported. Rollup forgets it, so that a program could import them and fail when
- * it starts.
- */
-async function markTypes() {
-  for (const { file } of MODULES) {
-    const path = inRepository("dist", file);
-    const values = Object.keys(await import(pathToFileURL(`${path}.js`).href));
-    const mark = (exported) => (values.includes(exported) ? exported : `type ${exported}`);
-    for (const types of [`${path}.d.ts`, `${path}.d.cts`]) {
-      const text = readFileSync(types, "utf8").replace(
-        /^export \{ (.+) \};$/m,
-        (_, names) => `export { ${names.split(", ").map(mark).join(", ")} };`,
-      );
-      writeFileSync(types, text);
-    }
-  }
-}
-
 await recordBuild(async () => {
   rmSync(inRepository("dist"), { recursive: true, force: true });
   await buildCode();
   await buildTypes();
-  await markTypes();
+  await markTypes(root);
   renamePackages();
 });

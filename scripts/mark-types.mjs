@@ -1,0 +1,35 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+
+// Rollup turns `export type { Lease }` into `export { Lease }` if `Lease` is a class. A program could then import the
+// class as a value, and would fail when it starts. A package with such an export runs this script after tsup, which has
+// no hook that waits for the declarations.
+
+/** Adds `type` to each name that the declarations of a built package export, but its code does not. */
+export async function markTypes(folder) {
+  const { exports } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  for (const entry of Object.values(exports).filter((conditions) => conditions.import)) {
+    const values = await import(pathToFileURL(join(folder, entry.import.default)).href);
+    for (const { types } of [entry.import, entry.require]) {
+      const path = join(folder, types);
+      const text = readFileSync(path, "utf8").replace(/(?<=^export \{ ).+(?= \})/gm, (list) =>
+        list
+          .split(", ")
+          .map((specifier) => markType(specifier, values))
+          .join(", "),
+      );
+      writeFileSync(path, text);
+    }
+  }
+}
+
+/** A specifier has the form `A`, `type A` or `B as A`. */
+function markType(specifier, values) {
+  const name = specifier.split(" ").at(-1);
+  return name in values || specifier.startsWith("type ") ? specifier : `type ${specifier}`;
+}
+
+if (process.argv[1] && import.meta.url === pathToFileURL(resolve(process.argv[1])).href) {
+  await markTypes(process.cwd());
+}
