@@ -12,10 +12,7 @@ declare module "vitest" {
   }
 }
 
-/** The packages that replace others under an alias, by their folders. */
-export const replacements = ["redlock", "redlock-4", "redis-semaphore"] as const;
-
-/** Builds everything that is packed, and packs `redlatch`, before any test reads the built files. */
+/** Builds all published packages, and packs `redlatch`, before any test reads the built files. */
 export async function setup(project: TestProject): Promise<() => void> {
   if (!existsSync(join(repository, ".git"))) {
     throw new Error(
@@ -25,7 +22,7 @@ export async function setup(project: TestProject): Promise<() => void> {
   const folder = mkdtempSync(join(tmpdir(), "redlatch-packed-"));
   await run(repository, "npm", ["pack", "--pack-destination", folder]);
   project.provide("archive", join(folder, `redlatch-${version}.tgz`));
-  const only = replacements.map((name) => `--filter=@redlatch/${name}`);
-  await run(repository, "pnpm", ["turbo", "run", "build", ...only, "--no-update-notifier"]);
+  const only = "--filter=./packages/*";
+  await run(repository, "pnpm", ["turbo", "run", "build", only, "--no-update-notifier"]);
   return () => rmSync(folder, { recursive: true, force: true });
 }

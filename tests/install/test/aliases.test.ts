@@ -3,12 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { replacements } from "../src/build.ts";
 import { readDocument } from "../src/documents.ts";
 import { readJson, repository, version } from "../src/repository.ts";
 import { run, runLines } from "../src/run.ts";
 import { type Registry, startRegistry } from "../src/start-registry.ts";
 import { findTypeErrors } from "../src/type-check.ts";
+
+/** The packages that replace others under an alias, by their folders. */
+const replacements = ["redlock", "redlock-4", "redis-semaphore"] as const;
 
 // The packages that replace `redlock` and `redis-semaphore`, installed as docs/start/coming-from-redlock.md says.
 

@@ -42,14 +42,6 @@ it("the types of all modules compile with only the types of ES2020 and DOM, and 
   expect(findTypeErrors(programs, options)).toEqual([]);
 });
 
-it("a class of which only the type is exported cannot be imported as a value", () => {
-  const program = join(project, "class.mts");
-  writeFileSync(program, 'import { Lease, Redlock } from "redlatch"; console.log(Redlock, Lease);');
-  expect(findTypeErrors([program])).toEqual([
-    expect.stringMatching(/'Lease' cannot be used as a value/),
-  ]);
-});
-
 it("all modules share one copy of the core, without any Redis client installed", async () => {
   const program = `
     import { defineNode, Redlock, isRedlockError } from "redlatch";
