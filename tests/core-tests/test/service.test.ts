@@ -1,0 +1,182 @@
+import { execFileSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { type AddressInfo, connect } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pipeline } from "node:stream";
+import { createServer } from "node:tls";
+import { type Command, defineNode, Redlock } from "@redlatch/core";
+import {
+  freePort,
+  type RealServer,
+  restServer,
+  spawnScript,
+  startCluster,
+  startServers,
+} from "@redlatch/test-servers";
+import { expect, it, vi } from "vitest";
+import { OwnKeys } from "../tools/service/own-keys.ts";
+
+const password = "s3cret/p@ss";
+const credentials = `:${encodeURIComponent(password)}@`;
+const ALL_PASSED = /\n\d\d passed, 0 failed\n/;
+
+/** Starts the program of `pnpm test:service`. `ended` rejects if it has printed the password in any encoding. */
+function start(url: string, env: Record<string, string> = {}) {
+  const program = new URL("../tools/service/run.mjs", import.meta.url);
+  const child = spawnScript(program, [], { REDLATCH_SERVICE_URL: url, ...env });
+  let output = "";
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.on("data", (text) => {
+      output += text;
+    });
+  }
+  const ended = once(child, "close").then(([code]) => {
+    expect(output).not.toContain("s3cret");
+    return { code, output };
+  });
+  return { child, ended };
+}
+
+const ending = (code: number, output: RegExp) => ({ code, output: expect.stringMatching(output) });
+
+/** Gives the server an application's key and lock. Returns a check that the run has left all as it was. */
+async function addApplication(server: RealServer): Promise<() => Promise<void>> {
+  const redlock = new Redlock([defineNode("application", (command) => server.command(...command))]);
+  const lease = await redlock.acquire("invoice", { ttlMs: 600_000, fencing: true });
+  await server.command("SET", "conformance:foreign", "value");
+  const readAll = async () => {
+    const keys = ((await server.command("KEYS", "*")) as string[]).sort();
+    return { keys, values: await server.command("MGET", ...keys) };
+  };
+  const before = await readAll();
+  await server.command("CONFIG", "RESETSTAT");
+  return async () => {
+    expect(await server.command("INFO", "commandstats")).not.toMatch(
+      /cmdstat_(script|flush|keys|scan|client\|(kill|pause)|config\|set)/,
+    );
+    expect(await readAll()).toEqual(before);
+    expect(await lease.release()).toBe("released");
+    await redlock.close();
+  };
+}
+
+it.concurrent("test:service passes over TLS with a password, and leaves an application alone", async ({
+  onTestFinished,
+}) => {
+  const folder = mkdtempSync(join(tmpdir(), "redlatch-service-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const [key, cert] = [join(folder, "key"), join(folder, "cert")];
+  const request =
+    "req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=IP:127.0.0.1";
+  execFileSync("openssl", [...request.split(" "), "-keyout", key, "-out", cert], {
+    stdio: "ignore",
+  });
+  await using pool = await startServers(1, { password });
+  const server = pool.servers[0]!;
+  const proxy = createServer({ key: readFileSync(key), cert: readFileSync(cert) }, (socket) => {
+    pipeline(socket, connect(server.port, server.host), socket, () => {});
+  }).listen(0, "127.0.0.1");
+  onTestFinished(() => void proxy.close());
+  await once(proxy, "listening");
+  const expectUnchanged = await addApplication(server);
+
+  const url = `rediss://${credentials}127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  expect(await start(url, { NODE_EXTRA_CA_CERTS: cert }).ended).toEqual(ending(0, ALL_PASSED));
+  await expectUnchanged();
+});
+
+it.concurrent("test:service passes over REST, and leaves an application alone", async () => {
+  await using pool = await startServers(1);
+  await using rest = await restServer(pool.servers[0]!, { token: password });
+  const expectUnchanged = await addApplication(pool.servers[0]!);
+  expect(await start(`http://${credentials}127.0.0.1:${rest.port}`).ended).toEqual(
+    ending(0, ALL_PASSED),
+  );
+  await expectUnchanged();
+});
+
+it.concurrent("test:service finds a Cluster from one address, and leaves no key on any master", async () => {
+  await using cluster = await startCluster(2);
+  expect(await start(cluster.servers[0]!.url).ended).toEqual(ending(0, ALL_PASSED));
+  for (const server of cluster.servers) expect(await server.command("KEYS", "*")).toEqual([]);
+});
+
+it.concurrent("test:service names the cases that fail, and removes their keys", async () => {
+  await using pool = await startServers(1, { password });
+  const server = pool.servers[0]!;
+  const expectUnchanged = await addApplication(server);
+  await server.command(
+    "ACL",
+    "SETUSER",
+    "limited",
+    "on",
+    `>${password}`,
+    "~*",
+    "&*",
+    "+@all",
+    "-exists",
+    "-time",
+  );
+  expect(await start(`redis://limited${credentials}127.0.0.1:${server.port}`).ended).toEqual(
+    ending(1, /FAILED {2}the node answers SET, GET.*\n +NOPERM/),
+  );
+  await expectUnchanged();
+});
+
+it.concurrent("test:service removes its keys after Ctrl-C", async ({ expect }) => {
+  await using pool = await startServers(1);
+  const server = pool.servers[0]!;
+  const expectUnchanged = await addApplication(server);
+  const { child, ended } = start(server.url);
+  // Only the scenarios wait in line, which uses ZADD. Some of them hold their locks for seconds.
+  await expect.poll(() => server.command("INFO", "commandstats")).toContain("cmdstat_zadd");
+  child.kill("SIGINT");
+  expect(await ended).toEqual(ending(1, /\d+ not finished\n/));
+  await expectUnchanged();
+});
+
+it.concurrent("test:service gives up on a wrong password, and on a server that hangs", async () => {
+  await using pool = await startServers(1, { password: "another" });
+  const url = `redis://${credentials}127.0.0.1:${pool.servers[0]!.port}`;
+  expect(await start(url, { DEBUG: "*" }).ended).toEqual(ending(1, /^Cannot use .*WRONGPASS/m));
+  await pool.servers[0]!.hang();
+  expect(await start(url).ended).toEqual(ending(1, /^Cannot use 127/m));
+});
+
+it.concurrent("test:service says why it cannot reach a server", async () => {
+  const url = `redis://${credentials}127.0.0.1:${await freePort()}`;
+  expect(await start(url).ended).toEqual(ending(1, /^Cannot use .*ECONNREFUSED/m));
+});
+
+it.concurrent("test:service hides a token that the service repeats", async () => {
+  await using pool = await startServers(1);
+  await using rest = await restServer(pool.servers[0]!);
+  rest.answer({
+    status: 401,
+    body: JSON.stringify({ error: `unknown ${password} in ${credentials}` }),
+  });
+  expect(await start(`http://${credentials}127.0.0.1:${rest.port}`).ended).toEqual(
+    ending(1, /unknown \S+ in :\*\*\*@/),
+  );
+});
+
+it.concurrent("test:service needs a valid address in its own variable", async () => {
+  const host = `127.0.0.1:${await freePort()}`;
+  const others = { REDIS_URL: `redis://${host}`, REDLATCH_NODES: `redis://${host}` };
+  expect(await start("", others).ended).toEqual(ending(1, /^Set REDLATCH_SERVICE_URL to/));
+  expect(await start(`redis://:${password}@${host}`).ended).toEqual(ending(1, /encode \/ as %2F/));
+});
+
+it.for<Command>([
+  ["SCRIPT", "FLUSH"],
+  ["DEL", "conformance:1-2-3-4", "lock:invoice"],
+  ["EVAL", "return 1", "2", "conformance:1-2-3-4", "node-list:lock:"],
+])("test:service does not send a case's %s that could affect other clients", async (command) => {
+  const send = vi.fn();
+  const { node } = new OwnKeys(defineNode("service", send));
+  const { signal } = new AbortController();
+  await expect(node.send(command, { key: "", signal })).rejects.toThrow("other clients");
+  expect(send).not.toHaveBeenCalled();
+});

@@ -1,0 +1,64 @@
+import type { RedisNode } from "@redlatch/core";
+import type { Address } from "../../../../packages/cli/src/connection/address.ts";
+import { describeProblem, readAddress } from "./address.ts";
+import { connect } from "./connect.ts";
+import { OwnKeys } from "./own-keys.ts";
+import { CASE_COUNT, type CaseResult, runCases } from "./run-cases.ts";
+
+/** Runs the conformance cases on the service in REDLATCH_SERVICE_URL, and returns the exit code. */
+export async function main(): Promise<number> {
+  let address: Address | undefined;
+  try {
+    address = readAddress();
+    return await tryService(address);
+  } catch (error) {
+    console.error(address ? describeProblem(error, address) : (error as Error).message);
+    return 1;
+  }
+}
+
+async function tryService(address: Address): Promise<number> {
+  // The library's warnings quote the server.
+  console.warn = (problem) => console.error(describeProblem(problem, address));
+  // A case that fails may leave a rejected promise behind, which must not end the process before the keys are removed.
+  process.on("unhandledRejection", console.warn);
+
+  const keys = new OwnKeys(await connect(address));
+  console.log(`Running ${CASE_COUNT} cases on ${keys.node.name}\n`);
+  const results = await printResults(keys.node, address);
+  const passed = results.filter(({ hasPassed }) => hasPassed).length;
+  const rest = results.length < CASE_COUNT ? `, ${CASE_COUNT - results.length} not finished` : "";
+  console.log(`\n${passed} passed, ${results.length - passed} failed${rest}`);
+  if (!keys.node.subscribe) console.log("This node has no subscriptions, so waiting clients poll.");
+
+  await keys.remove().catch((cause) => {
+    throw new Error('Keys with "conformance:" in their names may be left. DEL failed', { cause });
+  });
+  console.log("All keys of this run are removed.");
+  return passed === CASE_COUNT ? 0 : 1;
+}
+
+/** Prints and collects results until all cases have ended, the service is gone, or the user interrupts the run. */
+async function printResults(node: RedisNode, address: Address): Promise<CaseResult[]> {
+  const results: CaseResult[] = [];
+  let hasEnded = false;
+  const running = runCases(node, (result) => {
+    if (hasEnded) return;
+    results.push(result);
+    if (result.hasPassed) console.log(`ok      ${result.name}`);
+    else console.log(`FAILED  ${result.name}\n        ${describeProblem(result.error, address)}`);
+  });
+  await Promise.race([running, rejectOnInterruption()]).catch(console.warn);
+  hasEnded = true;
+  return results;
+}
+
+/** The listeners stay, because Ctrl-C arrives twice: from the terminal, and from the package manager. */
+function rejectOnInterruption(): Promise<never> {
+  return new Promise((_, reject) => {
+    const interrupt = () => reject(new Error("Interrupted"));
+    for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, interrupt);
+    // The reader of a pipe, such as `tee`, may end first.
+    for (const stream of [process.stdout, process.stderr]) stream.on("error", interrupt);
+  });
+}
