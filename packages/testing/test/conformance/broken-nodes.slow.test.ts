@@ -1,5 +1,5 @@
 import type { Command, RedisNode, SendOptions } from "@redlatch/core";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { coreCommands } from "../../src/conformance/core-commands.ts";
 import { conformanceCases, lockScenarios, silenceCases } from "../../src/conformance.ts";
 import { type MemoryNode, memoryNode } from "../../src/index.ts";
@@ -495,18 +495,21 @@ const UNLOCKING: readonly Driver[] = [
   pretending("that sees nothing", core.look, () => ""),
 ];
 
-describe("every lock scenario fails over some broken nodes", () => {
-  it.concurrent.each(lockScenarios)(
-    "the scenario fails over some broken nodes: $name",
-    async ({ run }) => {
-      const outcomes = UNLOCKING.map(async (unlocking) => {
-        const nodes = ["a", "b", "c"].map((name) => ({ ...createNode(unlocking).node, name }));
-        return run(nodes, { ttlMs: 400, cycles: 20 }).then(
-          () => "unnoticed",
-          () => "caught",
-        );
-      });
-      expect(await Promise.all(outcomes)).toContain("caught");
-    },
-  );
+const SOUND = driver("that changes nothing", (send) => send);
+
+it.each(lockScenarios)("the scenario fails over some broken nodes: $name", async ({ run }) => {
+  // In real time, a stall would let a key expire that a broken node has left, or would fail a sound node.
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const outcomes = [SOUND, ...UNLOCKING].map((each) => {
+    const nodes = ["a", "b", "c"].map((name) => ({ ...createNode(each).node, name }));
+    return run(nodes, { ttlMs: 400, cycles: 20 }).then(
+      () => "passed",
+      () => "failed",
+    );
+  });
+  await vi.advanceTimersByTimeAsync(60_000);
+  const [sound, ...broken] = await Promise.all(outcomes);
+  expect(sound).toBe("passed");
+  expect(broken).toContain("failed");
 });
