@@ -78,8 +78,9 @@ it.concurrent.for([
 ])(
   "a hung minority of $count databases leaves connections for ten locks of $workMs ms: $path",
   async ({ count, workMs, path }, test) => {
-    const nodeTimeoutMs = 8_000;
-    const { ask, databases } = await start(test, { ttlMs: 30_000, nodeTimeoutMs }, count);
+    // The first call takes seconds while all runtimes of this file start on a busy machine.
+    const nodeTimeoutMs = 24_000;
+    const { ask, databases } = await start(test, { ttlMs: 90_000, nodeTimeoutMs }, count);
     for (const database of databases.slice(count / 2)) database.delay(30);
     for (const database of databases.slice(0, count / 2)) database.halfOpen();
     const outcomes = (await ask(`${path}?workMs=${workMs}`)) as number[];

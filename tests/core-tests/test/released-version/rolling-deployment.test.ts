@@ -16,7 +16,10 @@ describe.each(bothOrders(RELEASES))("first %s, then %s", (first, second) => {
     await untilSubscribed("invoice");
     await holder.ask("extend", "invoice");
     const releasedMs = performance.now();
+    // The oldest release tries only once, 5 ms after the first server's message. A slow holder may still have the others.
+    waiter.pause();
     expect(await holder.ask("release", "invoice")).toBe("released");
+    waiter.resume();
     await acquired;
     expect(performance.now() - releasedMs).toBeLessThan(TTL_MS / 3);
     expect(await holder.ask("tryAcquire", "invoice")).toBeNull();

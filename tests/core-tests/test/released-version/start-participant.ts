@@ -8,6 +8,8 @@ export interface Participant<Known extends Commands> {
     name: Name,
     ...args: Parameters<Known[Name]>
   ): Promise<Awaited<ReturnType<Known[Name]>>>;
+  pause(): void;
+  resume(): void;
   end(): void;
 }
 
@@ -44,6 +46,8 @@ export function startParticipant<Known extends Commands>(
         });
         child.send({ id, name, args }, (error) => error && reject(error));
       }),
+    pause: () => void child.kill("SIGSTOP"),
+    resume: () => void child.kill("SIGCONT"),
     end: () => void child.kill("SIGKILL"),
   };
 }
