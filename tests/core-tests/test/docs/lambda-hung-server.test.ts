@@ -2,7 +2,10 @@ import { fileURLToPath } from "node:url";
 import { startServers } from "@redlatch/test-servers";
 import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
 import { runBlock } from "./run-block.ts";
+
+disconnectClientsAfterAll();
 
 type Handler = (event: SQSEvent, context: Context) => Promise<SQSBatchResponse>;
 

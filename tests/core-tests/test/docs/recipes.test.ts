@@ -10,12 +10,14 @@ import {
 import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
+import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
 import { runBlock } from "./run-block.ts";
+
+disconnectClientsAfterAll();
 
 let pool: ServerPool;
 let databases: RestServer[];
 /** Somebody else, who takes locks too. */
-let others: Redis[];
 let other: Redlock;
 
 beforeAll(async () => {
@@ -24,7 +26,7 @@ beforeAll(async () => {
   vi.stubEnv("REDIS_URLS", pool.servers.map(({ url }) => url).join(","));
   vi.stubEnv("UPSTASH_URLS", databases.map(({ url }) => url).join(","));
   vi.stubEnv("UPSTASH_TOKENS", databases.map(({ token }) => token).join(","));
-  others = pool.servers.map(({ url }) => new Redis(url));
+  const others = pool.servers.map(({ url }) => new Redis(url));
   // Long enough for a busy machine.
   const options = { ttlMs: 60_000, nodeTimeoutMs: 5_000 };
   other = new Redlock(
@@ -35,7 +37,6 @@ beforeAll(async () => {
 
 afterAll(async () => {
   vi.unstubAllEnvs();
-  for (const client of others) client.disconnect();
   await Promise.all(databases.map((database) => database.stop()));
   await pool.stop();
 });

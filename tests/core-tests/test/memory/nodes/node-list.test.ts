@@ -45,9 +45,11 @@ it("a client is told of others whose nodes do not exclude it, at its first lock"
 it("a mismatch is printed once if nobody listens, also with a Redlock for each request", async () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const setup = createSetup(5);
-  await useEach(setup, [createClient(setup, [1, 2, 3])]);
+  // With the usual prefix, an earlier file in this worker may have printed the same text.
+  const keyPrefix = "printed:";
+  await useEach(setup, [createClient(setup, [1, 2, 3], { keyPrefix })]);
   for (let request = 0; request < 3; request++) {
-    const redlock = new Redlock(setup.nodes.slice(2), { clock: setup.clock });
+    const redlock = new Redlock(setup.nodes.slice(2), { clock: setup.clock, keyPrefix });
     await setup.run(redlock.using("a", () => {}));
   }
   await setup.clock.settle();
