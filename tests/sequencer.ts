@@ -46,16 +46,23 @@ export class SpreadingSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     checkListedFilesExist();
     const first = findFiles(files, FIRST);
+    const rest = files.filter((file) => !first.includes(file));
+    // Vitest ends a shared worker if the next file cannot use it, so the files that share workers stay together.
+    const isolated = rest.filter(({ project }) => project.config.isolate);
+    const sharing = rest.filter(({ project }) => !project.config.isolate);
+    return [...first, ...(await this.#spread(isolated)), ...(await this.#spread(sharing))];
+  }
+
+  async #spread(files: TestSpecification[]): Promise<TestSpecification[]> {
     const busy = findFiles(files, BUSY);
-    const others = files.filter((file) => !first.includes(file) && !busy.includes(file));
-    const order = await super.sort(others);
+    const order = await super.sort(files.filter((file) => !busy.includes(file)));
     const lastPlace = order.length * SPREAD_SHARE;
     for (const [index, file] of busy.entries()) {
       // The gaps shrink as the files get shorter.
       const share = (index / busy.length) ** 0.75;
       order.splice(index + Math.round(share * lastPlace), 0, file);
     }
-    return [...first, ...order];
+    return order;
   }
 }
 

@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { build, transform } from "esbuild";
 
-// Module hooks that let Node 20 run TypeScript, for processes that tests start. As in vitest.config.ts, imports of this
+// Module hooks that let Node 20 run TypeScript, for processes that tests start. As in the tests, imports of this
 // repository's packages use their sources. esbuild translates them, because loading the TypeScript compiler would take
 // each process several seconds on a busy machine.
 

@@ -32,7 +32,7 @@ it("a forgotten lease expires even if nobody listens", async () => {
   await forget(setup, redlock);
   await setup.clock.advance(5_000);
   expect(setup.keys()).toHaveLength(3);
-  await collected(() => false);
+  await collected(() => false, { turns: 5 });
   await setup.clock.advance(3_001);
   expect(setup.keys()).toEqual([]);
 });
@@ -46,7 +46,7 @@ it.each<[what: string, end: (lease: Lease) => unknown]>([
   const forgotten = heard(redlock, "unreleased");
   await forget(setup, redlock, end);
   const other = heard(redlock, "unreleased");
-  await collected(() => false);
+  await collected(() => false, { turns: 5 });
   expect([...forgotten, ...other]).toEqual([]);
   await setup.clock.advance(10_001);
 });
@@ -57,7 +57,7 @@ it("an expired lease is not reported as forgotten", async () => {
   const forgotten = heard(redlock, "unreleased");
   await forget(setup, redlock);
   await setup.clock.advance(1_000);
-  await collected(() => false);
+  await collected(() => false, { turns: 5 });
   expect(forgotten).toEqual([]);
 });
 
@@ -74,7 +74,7 @@ it("nothing is kept of a lease that noticed its own expiry", async () => {
   expect(isHeld).toBe(false);
   await setup.clock.advance(10_000);
   // Looking at the reference would keep the lease for this turn.
-  await collected(() => false);
+  await collected(() => false, { turns: 5 });
   expect(lease?.deref()).toBeUndefined();
 });
 
@@ -84,7 +84,7 @@ it("a lease that is still in use, by its signal or itself, is not reported as fo
   const forgotten = heard(redlock, "unreleased");
   const lease = await setup.run(redlock.acquire("a"));
   await setup.clock.advance(20_000);
-  await collected(() => false);
+  await collected(() => false, { turns: 5 });
   expect(forgotten).toEqual([]);
   expect(lease.isHeld()).toBe(true);
   await setup.release(lease);
