@@ -182,13 +182,17 @@ describe("a command that was certainly not executed", () => {
     "a command may have been executed after another answer: %s",
     async (_, answer) => {
       rest.answer(answer);
-      expect(await outcome(send(connect(), ["INCR", "n"]))).not.toHaveProperty("code");
+      const failure = await outcome(send(connect(), ["INCR", "n"]));
+      expect(failure).toBeInstanceOf(Error);
+      expect(failure).not.toHaveProperty("code");
     },
   );
 
   it("a command whose reply was lost may have been executed", async () => {
     rest.dropReplies(1);
-    expect(await outcome(send(connect(), ["INCR", "n"]))).not.toHaveProperty("code");
+    const failure = await outcome(send(connect(), ["INCR", "n"]));
+    expect(failure).toBeInstanceOf(Error);
+    expect(failure).not.toHaveProperty("code");
   });
 });
 

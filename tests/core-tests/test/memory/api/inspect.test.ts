@@ -81,7 +81,7 @@ it("inspect gives no remaining time for a key that never expires, and acquire wa
   const redlock = setup.redlock();
   const inspection = await setup.run(redlock.inspect("a"));
   expect(inspection.verdict).toBe("held");
-  expect(inspection.holder?.remainingMs).toBeUndefined();
+  expect(inspection.holder!.remainingMs).toBeUndefined();
   const error = await setup.failure(redlock.acquire("a", { waitMs: 1_000 }));
   expect(error).toMatchObject({ code: "RESOURCE_HELD", remainingMs: undefined });
 });
