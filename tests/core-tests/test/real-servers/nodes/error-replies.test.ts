@@ -13,7 +13,9 @@ interface Fault {
 
 /** Enough keys, loaded so slowly that it lasts for the whole test. */
 async function loadSlowly(server: RealServer): Promise<void> {
-  await server.command("DEBUG", "POPULATE", "30000");
+  // In batches, so that a busy machine answers each within the time limit of `command`.
+  for (let batch = 0; batch < 10; batch++)
+    await server.command("DEBUG", "POPULATE", "3000", `key${batch}`);
   await server.command("CONFIG", "SET", "key-load-delay", "1000");
   server.command("DEBUG", "RELOAD").catch(() => {});
   const state = () => server.command("PING").then(String, String);
