@@ -1,8 +1,23 @@
 import type { Command, RedisNode, SendOptions } from "@redlatch/core";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { coreCommands } from "../../src/conformance/core-commands.ts";
-import { conformanceCases, lockScenarios, silenceCases } from "../../src/conformance.ts";
+import {
+  conformanceCases,
+  type LockScenario,
+  lockScenarios,
+  silenceCases,
+} from "../../src/conformance.ts";
 import { type MemoryNode, memoryNode } from "../../src/index.ts";
+import { finish } from "./finish.ts";
+
+// In real time, a stall of this process could hide a fault, because a key that was never released expires. It could also
+// fail a case that has not noticed the fault.
+beforeEach(() => {
+  vi.useFakeTimers();
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
 
 type Send = (command: Command, options: SendOptions) => Promise<unknown>;
 
@@ -426,11 +441,11 @@ function createNode({ make }: Driver): { node: RedisNode; silence: (ms: number) 
 }
 
 describe("a driver", () => {
-  it.concurrent.each(BROKEN)("a driver $driver is caught: $caughtBy …", async (broken) => {
+  it.each(BROKEN)("a driver $driver is caught: $caughtBy …", async (broken) => {
     const [guard, ...more] = ALL.filter(({ name }) => name.includes(broken.caughtBy));
     expect({ guard: guard?.name, more }).toEqual({ guard: expect.any(String), more: [] });
     const { node, silence } = createNode(broken);
-    const fault = await guard!.run(node, { silence }).then(
+    const fault = await finish(guard!.run(node, { silence })).then(
       () => undefined,
       (error) => error,
     );
@@ -483,7 +498,7 @@ const ODD: readonly Driver[] = [
 
 describe.each(ODD)("a driver $driver passes", (odd) => {
   it.each(conformanceCases)("the driver $name", async ({ run }) => {
-    await run(createNode(odd).node);
+    await finish(run(createNode(odd).node));
   });
 });
 
@@ -495,21 +510,21 @@ const UNLOCKING: readonly Driver[] = [
   pretending("that sees nothing", core.look, () => ""),
 ];
 
-const SOUND = driver("that changes nothing", (send) => send);
+async function passesOver(scenario: LockScenario, tested: Driver): Promise<boolean> {
+  const nodes = ["a", "b", "c"].map((name) => ({ ...createNode(tested).node, name }));
+  return finish(scenario.run(nodes, { ttlMs: 400, cycles: 20 })).then(
+    () => true,
+    () => false,
+  );
+}
 
-it.each(lockScenarios)("the scenario fails over some broken nodes: $name", async ({ run }) => {
-  // In real time, a stall would let a key expire that a broken node has left, or would fail a sound node.
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const outcomes = [SOUND, ...UNLOCKING].map((each) => {
-    const nodes = ["a", "b", "c"].map((name) => ({ ...createNode(each).node, name }));
-    return run(nodes, { ttlMs: 400, cycles: 20 }).then(
-      () => "passed",
-      () => "failed",
-    );
-  });
-  await vi.advanceTimersByTimeAsync(60_000);
-  const [sound, ...broken] = await Promise.all(outcomes);
-  expect(sound).toBe("passed");
-  expect(broken).toContain("failed");
-});
+it.each(lockScenarios)(
+  "the scenario passes over working nodes, and fails over some broken ones: $name",
+  async (scenario) => {
+    const working = driver("that works", (send) => send);
+    expect(await passesOver(scenario, working)).toBe(true);
+    const passes: boolean[] = [];
+    for (const unlocking of UNLOCKING) passes.push(await passesOver(scenario, unlocking));
+    expect(passes).toContain(false);
+  },
+);

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, it, vi } from "vitest";
 import { conformanceCases, lockScenarios, silenceCases } from "../../src/conformance.ts";
 import { type MemoryNode, memoryNode } from "../../src/index.ts";
+import { finish } from "./finish.ts";
 
 // The limits of the cases are for real servers. Here time only passes while everybody waits, so a busy machine cannot
 // exceed them.
@@ -10,17 +11,6 @@ beforeEach(() => {
 afterEach(() => {
   vi.useRealTimers();
 });
-
-/** Lets time pass until the promise is settled. */
-async function finish(running: Promise<void>): Promise<void> {
-  let isSettled = false;
-  const settle = () => {
-    isSettled = true;
-  };
-  running.then(settle, settle);
-  while (!isSettled) await vi.advanceTimersToNextTimerAsync();
-  return running;
-}
 
 const silencer = (node: MemoryNode) => async (ms: number) => {
   node.hang();
