@@ -20,7 +20,8 @@ import { OwnKeys } from "../tools/service/own-keys.ts";
 
 const password = "s3cret/p@ss";
 const credentials = `:${encodeURIComponent(password)}@`;
-const ALL_PASSED = /\n\d\d passed, 0 failed\n/;
+/** If this number grows, check that the new case cannot disturb other clients. */
+const ALL_PASSED = /\n44 passed, 0 failed\n/;
 
 /** Starts the program of `pnpm test:service`. `ended` rejects if it has printed the password in any encoding. */
 function start(url: string, env: Record<string, string> = {}) {
@@ -62,7 +63,7 @@ async function addApplication(server: RealServer): Promise<() => Promise<void>> 
   };
 }
 
-it.concurrent("test:service passes over TLS with a password, and leaves an application alone", async ({
+it.concurrent("test:service passes over TLS with the documented permissions, and leaves an application alone", async ({
   onTestFinished,
 }) => {
   const folder = mkdtempSync(join(tmpdir(), "redlatch-service-"));
@@ -82,7 +83,11 @@ it.concurrent("test:service passes over TLS with a password, and leaves an appli
   await once(proxy, "listening");
   const expectUnchanged = await addApplication(server);
 
-  const url = `rediss://${credentials}127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+  const releasing = readFileSync(new URL("../../../RELEASING.md", import.meta.url), "utf8");
+  const permissions = /^~\*conformance[^`]+/m.exec(releasing)![0].trim().split(/\s/);
+  await server.command("ACL", "SETUSER", "tester", "on", `>${password}`, ...permissions);
+
+  const url = `rediss://tester${credentials}127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   expect(await start(url, { NODE_EXTRA_CA_CERTS: cert }).ended).toEqual(ending(0, ALL_PASSED));
   await expectUnchanged();
 });
@@ -130,7 +135,7 @@ it.concurrent("test:service removes its keys after Ctrl-C", async ({ expect }) =
   const server = pool.servers[0]!;
   const expectUnchanged = await addApplication(server);
   const { child, ended } = start(server.url);
-  // Only the scenarios wait in line, which uses ZADD. Some of them hold their locks for seconds.
+  // Only the scenario with readers uses ZADD. The others run beside it, and some hold their locks for seconds.
   await expect.poll(() => server.command("INFO", "commandstats")).toContain("cmdstat_zadd");
   child.kill("SIGINT");
   expect(await ended).toEqual(ending(1, /\d+ not finished\n/));
@@ -143,6 +148,17 @@ it.concurrent("test:service gives up on a wrong password, and on a server that h
   expect(await start(url, { DEBUG: "*" }).ended).toEqual(ending(1, /^Cannot use .*WRONGPASS/m));
   await pool.servers[0]!.hang();
   expect(await start(url).ended).toEqual(ending(1, /^Cannot use 127/m));
+});
+
+it.concurrent("test:service runs no case as a user who may only lock, or on a replica", async () => {
+  await using pool = await startServers(2);
+  const [primary, replica] = [pool.servers[0]!, pool.servers[1]!];
+  await primary.command("ACL", "SETUSER", "app", "on", `>${password}`, "~lock:*", "+@all");
+  expect(await start(`redis://app${credentials}127.0.0.1:${primary.port}`).ended).toEqual(
+    ending(1, /^Cannot use .*NOPERM.*\n.*RELEASING/m),
+  );
+  await replica.command("REPLICAOF", primary.host, String(primary.port));
+  expect(await start(replica.url).ended).toEqual(ending(1, /^Cannot use .*replica/m));
 });
 
 it.concurrent("test:service says why it cannot reach a server", async () => {

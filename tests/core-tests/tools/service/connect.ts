@@ -12,20 +12,21 @@ import { uniqueName } from "../../../../packages/testing/src/conformance/names.t
 export async function connect(address: Address): Promise<RedisNode> {
   if (address.kind === "rest") {
     const node = upstashNode(new Redis({ url: address.target, token: address.options.password }));
-    await expectAnswer(node);
+    await checkUsable(node);
     return node;
   }
   const link = new RedisLink(address, undefined);
-  await expectAnswer(link.node);
+  await checkUsable(link.node);
   // A Cluster connects now, and not in the middle of a case.
   await inTime(link.findShards(), FIRST_CONTACT_MS, link.node);
   return link.node;
 }
 
-/** Throws unless the service answers a command that changes nothing. */
-export async function expectAnswer(node: RedisNode): Promise<void> {
+/** Throws unless the service lets a script delete a key that does not exist. A replica refuses that, too. */
+export async function checkUsable(node: RedisNode): Promise<void> {
   const key = uniqueName();
-  await askNode(node, ["PTTL", key], key, FIRST_CONTACT_MS).catch((cause) => {
+  const script = "return redis.call('DEL', KEYS[1])";
+  await askNode(node, ["EVAL", script, "1", key], key, FIRST_CONTACT_MS).catch((cause) => {
     throw new Error(`Cannot use ${node.name}`, { cause });
   });
 }

@@ -12,7 +12,11 @@ export async function main(): Promise<number> {
     address = readAddress();
     return await tryService(address);
   } catch (error) {
-    console.error(address ? describeProblem(error, address) : (error as Error).message);
+    const problem = address ? describeProblem(error, address) : (error as Error).message;
+    console.error(problem);
+    if (problem.includes("NOPERM")) {
+      console.error("The cases need more permissions than locks do. RELEASING.md lists them.");
+    }
     return 1;
   }
 }

@@ -2,7 +2,7 @@ import type { RedisNode } from "@redlatch/core";
 import { conformanceCases, lockScenarios } from "@redlatch/testing/conformance";
 import { lostConnectionCase } from "../../../../packages/testing/src/conformance/cases/lost-connection.ts";
 import { within } from "../../../../packages/testing/src/conformance/exchange.ts";
-import { expectAnswer } from "./connect.ts";
+import { checkUsable } from "./connect.ts";
 
 const CASES = conformanceCases
   // That case sends CLIENT KILL. Behind a proxy, other clients may share the connection that it ends.
@@ -32,7 +32,7 @@ export async function runCases(
     const result = await toResult(`the node ${name}`, run(node));
     report(result);
     // Otherwise each remaining case would wait for its own timeout.
-    if (!result.hasPassed) await expectAnswer(node);
+    if (!result.hasPassed) await checkUsable(node);
   }
   // The scenarios spend their time waiting for leases to expire, so they run at once.
   await Promise.all(
