@@ -63,6 +63,13 @@ async function addApplication(server: RealServer): Promise<() => Promise<void>> 
   };
 }
 
+/** Adds the user `tester`, with the permissions that RELEASING lists. */
+async function addTester(server: RealServer): Promise<void> {
+  const releasing = readFileSync(new URL("../../../RELEASING.md", import.meta.url), "utf8");
+  const permissions = /^~\*conformance[^`]+/m.exec(releasing)![0].trim().split(/\s/);
+  await server.command("ACL", "SETUSER", "tester", "on", `>${password}`, ...permissions);
+}
+
 it.concurrent("test:service passes over TLS with the documented permissions, and leaves an application alone", async ({
   onTestFinished,
 }) => {
@@ -82,10 +89,7 @@ it.concurrent("test:service passes over TLS with the documented permissions, and
   onTestFinished(() => void proxy.close());
   await once(proxy, "listening");
   const expectUnchanged = await addApplication(server);
-
-  const releasing = readFileSync(new URL("../../../RELEASING.md", import.meta.url), "utf8");
-  const permissions = /^~\*conformance[^`]+/m.exec(releasing)![0].trim().split(/\s/);
-  await server.command("ACL", "SETUSER", "tester", "on", `>${password}`, ...permissions);
+  await addTester(server);
 
   const url = `rediss://tester${credentials}127.0.0.1:${(proxy.address() as AddressInfo).port}`;
   expect(await start(url, { NODE_EXTRA_CA_CERTS: cert }).ended).toEqual(ending(0, ALL_PASSED));
@@ -104,7 +108,9 @@ it.concurrent("test:service passes over REST, and leaves an application alone", 
 
 it.concurrent("test:service finds a Cluster from one address, and leaves no key on any master", async () => {
   await using cluster = await startCluster(2);
-  expect(await start(cluster.servers[0]!.url).ended).toEqual(ending(0, ALL_PASSED));
+  for (const server of cluster.servers) await addTester(server);
+  const url = `redis://tester${credentials}127.0.0.1:${cluster.servers[0]!.port}`;
+  expect(await start(url).ended).toEqual(ending(0, ALL_PASSED));
   for (const server of cluster.servers) expect(await server.command("KEYS", "*")).toEqual([]);
 });
 
@@ -125,7 +131,7 @@ it.concurrent("test:service names the cases that fail, and removes their keys", 
     "-time",
   );
   expect(await start(`redis://limited${credentials}127.0.0.1:${server.port}`).ended).toEqual(
-    ending(1, /FAILED {2}the node answers SET, GET.*\n +NOPERM/),
+    ending(1, /FAILED {2}the node answers SET, GET[^\n]*\n +NOPERM.*RELEASING/s),
   );
   await expectUnchanged();
 });

@@ -14,9 +14,7 @@ export async function main(): Promise<number> {
   } catch (error) {
     const problem = address ? describeProblem(error, address) : (error as Error).message;
     console.error(problem);
-    if (problem.includes("NOPERM")) {
-      console.error("The cases need more permissions than locks do. RELEASING.md lists them.");
-    }
+    adviseOnPermissions([problem]);
     return 1;
   }
 }
@@ -30,9 +28,11 @@ async function tryService(address: Address): Promise<number> {
   const keys = new OwnKeys(await connect(address));
   console.log(`Running ${CASE_COUNT} cases on ${keys.node.name}\n`);
   const results = await printResults(keys.node, address);
-  const passed = results.filter(({ hasPassed }) => hasPassed).length;
+  const failures = results.filter(({ hasPassed }) => !hasPassed);
+  const passed = results.length - failures.length;
   const rest = results.length < CASE_COUNT ? `, ${CASE_COUNT - results.length} not finished` : "";
-  console.log(`\n${passed} passed, ${results.length - passed} failed${rest}`);
+  console.log(`\n${passed} passed, ${failures.length} failed${rest}`);
+  adviseOnPermissions(failures.map(({ error }) => describeProblem(error, address)));
   if (!keys.node.subscribe) console.log("This node has no subscriptions, so waiting clients poll.");
 
   await keys.remove().catch((cause) => {
@@ -40,6 +40,12 @@ async function tryService(address: Address): Promise<number> {
   });
   console.log("All keys of this run are removed.");
   return passed === CASE_COUNT ? 0 : 1;
+}
+
+function adviseOnPermissions(problems: readonly string[]): void {
+  if (problems.some((problem) => problem.includes("NOPERM"))) {
+    console.error("The cases need more permissions than locks do. RELEASING.md lists them.");
+  }
 }
 
 /** Prints and collects results until all cases have ended, the service is gone, or the user interrupts the run. */
