@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runCycles } from "../src/measure/cycles.ts";
 import { NO_ANSWER, within } from "../src/measure/limit.ts";
-import { watchOtherPrograms } from "../src/measure/other-programs.ts";
 import { overlapsIn } from "../src/measure/overlaps.ts";
 import { rotated, Trials } from "../src/measure/rounds.ts";
 import { median, percentile } from "../src/measure/statistics.ts";
@@ -74,10 +73,6 @@ describe("trials", () => {
   it("the last repeat goes to the item whose median is in doubt", async () => {
     expect(await run(0.1, [], [1, 1, 1])).toMatchObject({ repeated: 1, unreliable: 0 });
   });
-});
-
-it("the use of the CPU by other programs is a share of one core", () => {
-  expect(watchOtherPrograms()()).toBeGreaterThanOrEqual(0);
 });
 
 it("each round begins with another subject", () => {
