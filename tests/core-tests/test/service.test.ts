@@ -167,6 +167,18 @@ it.concurrent("test:service runs no case as a user who may only lock, or on a re
   expect(await start(replica.url).ended).toEqual(ending(1, /^Cannot use .*replica/m));
 });
 
+it.concurrent.for([
+  ["-del", /^Cannot use .*\n.*RELEASING/m],
+  ["-cluster|slots", /^Cannot use .*NOPERM.*cluster\|slots.*\n.*RELEASING/m],
+] as const)("test:service points to the permissions if its user has %s", async ([rule, output]) => {
+  await using cluster = await startCluster(1);
+  const server = cluster.servers[0]!;
+  await addTester(server);
+  await server.command("ACL", "SETUSER", "tester", rule);
+  const url = `redis://tester${credentials}127.0.0.1:${server.port}`;
+  expect(await start(url).ended).toEqual(ending(1, output));
+});
+
 it.concurrent("test:service says why it cannot reach a server", async () => {
   const url = `redis://${credentials}127.0.0.1:${await freePort()}`;
   expect(await start(url).ended).toEqual(ending(1, /^Cannot use .*ECONNREFUSED/m));

@@ -17,8 +17,8 @@ export async function connect(address: Address): Promise<RedisNode> {
   }
   const link = new RedisLink(address, undefined);
   await checkUsable(link.node);
-  // A Cluster connects now, and not in the middle of a case.
-  await inTime(link.findShards(), FIRST_CONTACT_MS, link.node);
+  // A Cluster connects now, and not in the middle of a case. If it cannot, only the error of a command has the cause.
+  await inTime(link.findShards(), FIRST_CONTACT_MS, link.node).catch(() => checkUsable(link.node));
   return link.node;
 }
 

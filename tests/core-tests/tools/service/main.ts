@@ -1,4 +1,5 @@
 import type { RedisNode } from "@redlatch/core";
+import { isForbidden } from "@redlatch/core/internal";
 import type { Address } from "../../../../packages/cli/src/connection/address.ts";
 import { describeProblem, readAddress } from "./address.ts";
 import { connect } from "./connect.ts";
@@ -43,7 +44,7 @@ async function tryService(address: Address): Promise<number> {
 }
 
 function adviseOnPermissions(problems: readonly string[]): void {
-  if (problems.some((problem) => problem.includes("NOPERM"))) {
+  if (problems.some(isForbidden)) {
     console.error("The cases need more permissions than locks do. RELEASING.md lists them.");
   }
 }
