@@ -38,6 +38,12 @@ it.each(["slave", "all", () => {}])(
   },
 );
 
+it("a Sentinel client that prefers a replica does not stand in for a refused connection", async () => {
+  const send = (role: string) => sendWhileRefused(new FakeClient({ role }), WRONGPASS);
+  expect(await send("master")).toBe(1);
+  expect(await send("slave-master")).toMatchObject({ code: "NOT_SENT" });
+});
+
 it("a client that is reconnecting does not stand in, as it would keep the command for later", async () => {
   const client = Object.assign(new FakeClient(), { status: "reconnecting" });
   expect(await sendWhileRefused(client, WRONGPASS)).toMatchObject({ code: "NOT_SENT" });
