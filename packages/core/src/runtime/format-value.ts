@@ -11,8 +11,8 @@ export function formatValue(value: unknown): string {
 export const shorten = (text: string): string =>
   text.length > LONGEST ? `${text.slice(0, LONGEST)}…` : text;
 
-/** The same in quotation marks. */
-export const quote = (text: string): string => JSON.stringify(shorten(text));
+/** The same in quotation marks. `JSON.stringify` alone escapes no control character above U+001F. */
+export const quote = (text: string): string => escapeControls(JSON.stringify(shorten(text)));
 
 /** Escapes what would add lines, reorder the text or control the terminal. Other clients choose names and owners. */
 export const escapeControls = (text: string): string =>
