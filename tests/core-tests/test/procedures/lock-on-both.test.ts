@@ -2,6 +2,7 @@ import { type Lease, Redlock } from "@redlatch/core";
 import { beforeAll, expect, it } from "vitest";
 import { runBlock } from "../docs/run-block.ts";
 import { createSetup, heard, type TestSetup } from "../memory/test-setup.ts";
+import { readSection } from "./manual.ts";
 
 type Lock = (work: () => Promise<void>) => Promise<void>;
 
@@ -60,6 +61,9 @@ it.each([
   },
 );
 
-it("the first and the last version do not exclude each other, so there has to be one between them", async () => {
+it("the first and the last version do not exclude each other, so the steps wait before the last one", async () => {
   expect(await compete([1, 3])).toBeGreaterThan(1);
+  expect(readSection("operations.md", "Changing the servers")).toContain(
+    "wait in the same way before you deploy the third",
+  );
 });
