@@ -17,6 +17,21 @@ jobs:
     with:
       seed: ${{ github.run_number }}000
 
+  # The files of the quick tier share workers. Another order shows if one of them depends on what ran before it.
+  shuffled:
+    name: npm test -- --sequence.shuffle.files --sequence.seed=${{ github.run_number }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    env:
+      REDLATCH_SERVERS: local
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          package-manager-cache: false
+      - run: npm test -- --sequence.shuffle.files --sequence.seed=${{ github.run_number }}
+
   packaging:
     uses: ./.github/workflows/packaging.yml
 
