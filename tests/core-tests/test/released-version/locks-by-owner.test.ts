@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { NO_POLLING, TTL_MS, useDeployment } from "./deployment.ts";
-import { withNewest } from "./releases.ts";
+import { bothOrders, withNewest } from "./releases.ts";
 
-const { start, untilSubscribed } = useDeployment();
+const { servers, start, untilSubscribed } = useDeployment();
 
 // The release checked-before-work is the last one without these calls.
 describe.each(withNewest("checked-before-work"))("locks by owner beside %s", (release) => {
@@ -43,5 +43,34 @@ describe.each(withNewest("checked-before-work"))("locks by owner beside %s", (re
     await old.ask("acquire", "page");
     expect(await current.ask("releaseByOwner", "page", "tab")).toBe("released");
     await expect(old.ask("extend", "page")).rejects.toThrow("LEASE_LOST");
+  });
+});
+
+describe.each(bothOrders(withNewest("added-locks-by-owner")))("%s, then %s", (first, second) => {
+  const readValues = () =>
+    Promise.all(servers().map((server) => server.command("GET", "lock:page")));
+
+  it("a lock by owner keeps out another owner in the other version", async () => {
+    const [holder, rival] = [start(first), start(second)];
+    expect(await holder.ask("tryAcquireOrExtendByOwner", "page", "tab", TTL_MS)).toBe(true);
+    expect(await rival.ask("tryAcquireOrExtendByOwner", "page", "rival", TTL_MS)).toBe(false);
+    expect(await rival.ask("extendByOwner", "page", "rival", TTL_MS)).toBe(false);
+    expect(await rival.ask("releaseByOwner", "page", "rival")).toBe("expired");
+    expect(await holder.ask("extendByOwner", "page", "tab", TTL_MS)).toBe(true);
+  });
+
+  it("a lock by owner is extended by both versions in turn, and released by the other one", async () => {
+    const [taker, other] = [start(first), start(second)];
+    const untilServersAgree = () =>
+      expect.poll(async () => new Set(await readValues()).size).toBe(1);
+    for (const call of ["tryAcquireOrExtendByOwner", "extendByOwner"] as const) {
+      for (const process of [taker, other, taker]) {
+        expect(await process.ask(call, "page", "tab", TTL_MS)).toBe(true);
+        await untilServersAgree();
+      }
+    }
+    expect(await other.ask("releaseByOwner", "page", "tab")).toBe("released");
+    expect(await taker.ask("extendByOwner", "page", "tab", TTL_MS)).toBe(false);
+    expect(await taker.ask("tryAcquireOrExtendByOwner", "page", "rival", TTL_MS)).toBe(true);
   });
 });

@@ -85,6 +85,18 @@ it.each(withNewest("moved-tombstones"))(
   },
 );
 
+it.each(withNewest("added-locks-by-owner"))(
+  "a program with locks by owner gets the same results as with %s",
+  async (release) => {
+    const released = await run(release, "by-owner-calls");
+    expect(released).toMatchObject({
+      "releaseByOwner of the owner": "released",
+      "releaseByOwner without Redis": "unreachable",
+    });
+    expect(await runCurrent("by-owner-calls")).toMatchObject(released);
+  },
+);
+
 it.each(withNewest("added-locks"))(
   "each adapter names its node and its keys as in %s",
   async (release) => {

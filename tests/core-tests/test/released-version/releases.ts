@@ -28,6 +28,8 @@ const COMMITS = {
   "hold-from-grant": "5f9b26443cd593401c08a1013e382064df9f9f93",
   /** Version 0.4.2: work that never begins under an expired lease. */
   "checked-before-work": "17c9d21a15a95f8e0307803a69a96d85930426d7",
+  /** Version 0.5.0: locks by owner. */
+  "added-locks-by-owner": "3c317ea0782e5a2063d669047a2e6958059f451c",
 };
 
 export type Release = keyof typeof COMMITS;
