@@ -7,6 +7,7 @@ import { compilePattern } from "./compile-pattern.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
 import { READERS_TOKEN } from "./read-status.ts";
 import { scanKeys } from "./scan-keys.ts";
+import { withoutTestKeys } from "./test-keys.ts";
 
 const SEARCH_MS = 30_000;
 /** How many locks are inspected at the same time. */
@@ -67,13 +68,13 @@ async function findNames(
   const failures: LockList["failures"][number][] = [];
   const endMs = performance.now() + SEARCH_MS;
   let truncated = false;
-  const add = (key: string): void => {
-    if (key && !isAuxiliaryKey(prefix + key) && matches(key)) names.add(key);
-  };
+  const isWanted = (key: string): boolean =>
+    key !== "" && !isAuxiliaryKey(prefix + key) && matches(key);
   const scans = links.map(async (link) => {
     try {
       for await (const keys of scanKeys(link, prefix, pattern)) {
-        keys.forEach(add);
+        const found = await withoutTestKeys(link.node, prefix, keys.filter(isWanted));
+        for (const name of found) names.add(name);
         truncated = names.size > limit || performance.now() > endMs;
         if (truncated || signal.aborted) break;
       }

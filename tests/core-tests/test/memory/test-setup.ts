@@ -97,7 +97,7 @@ export class TestSetup {
     return this.nodes.flatMap(({ name, memory }) =>
       Object.entries(memory.dump())
         .filter(([, { value }]) => !/^o(ther|1)/.test(String(value)))
-        // Without a token: compares nodes that may be one server, and expires soon.
+        // Without a token: compares nodes that may be one server, and expires by itself.
         .filter(([, { value }]) => !String(value).startsWith(":"))
         // A line of waiters remembers its pace for some seconds.
         .filter(([key]) => !/:line[{%]/.test(key))

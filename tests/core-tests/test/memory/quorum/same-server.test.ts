@@ -1,6 +1,15 @@
-import type { Lease, Redlock, RedlockOptions, Vote } from "@redlatch/core";
+import {
+  extendByOwner,
+  type Lease,
+  type Redlock,
+  type RedlockOptions,
+  releaseByOwner,
+  tryAcquireOrExtendByOwner,
+  type Vote,
+} from "@redlatch/core";
 import { describe, expect, it } from "vitest";
-import { type Fault, lost, only, refused, slowReply } from "../recording-node.ts";
+import { createProcesses } from "../by-owner/processes.ts";
+import { type Fault, lost, only, pause, refused, slowReply } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 /** Three nodes, of which the first two are one server under two names. */
@@ -397,4 +406,64 @@ it("a name does not extend a lock a second time if its comparison was not over i
   await setup.release(lease);
   // One of the names is left out for a while, so its server keeps the key until that expires.
   await setup.clock.advance(10_000);
+});
+
+const listTestKeys = ({ nodes }: TestSetup): string[] =>
+  nodes.flatMap(({ memory }) => Object.keys(memory.dump())).filter((key) => /^lock:a:t/.test(key));
+
+const ann = { owner: "ann", ttlMs: 60_000 };
+
+describe.each([2_000, 50_000])("after a pause of %i ms", (pauseMs) => {
+  it.each<[string, (redlock: Redlock, setup: TestSetup) => Promise<unknown>]>([
+    ["tryAcquire", (redlock) => redlock.tryAcquire("a", ann)],
+    ["tryAcquireOrExtendByOwner", (redlock) => tryAcquireOrExtendByOwner(redlock, "a", ann)],
+    [
+      "extendByOwner",
+      (redlock, setup) => {
+        setup.occupy([0], ann.ttlMs, "t000:ann");
+        return extendByOwner(redlock, "a", ann);
+      },
+    ],
+  ])("one server under two names is no majority for %s", async (_, call) => {
+    const setup = createPair();
+    const { memory } = setup.node(0);
+    setup.node(2).fault = refused;
+    // The process stops after it has set the test key under the first name.
+    setup.node(1).fault = async ({ command }) => {
+      await pause(setup.clock, 1);
+      if (command.includes(":1")) setup.clock.freeze(pauseMs);
+      return memory.send(command);
+    };
+    const [redlock] = createProcesses(setup);
+    expect(await setup.failure(call(redlock, setup))).toMatchObject({
+      code: "QUORUM_UNREACHABLE",
+      message: expect.stringContaining("are the same server"),
+    });
+    await setup.clock.advance(2 * ann.ttlMs);
+  });
+});
+
+it.each([
+  [10_000, 10_000],
+  [86_400_000, 60_000],
+])("beside a lock with a TTL of %i ms, the test key expires after %i ms", async (ttlMs, keptMs) => {
+  const setup = createPair();
+  await setup.release(await acquire(setup, setup.redlock({ ttlMs })));
+  await setup.clock.advanceTo(keptMs - 1);
+  expect(listTestKeys(setup)).toHaveLength(2);
+  await setup.clock.advanceTo(keptMs + 1);
+  expect(listTestKeys(setup)).toEqual([]);
+});
+
+it.each([1, 3])("ordinary locks on %i servers create no test key", async (servers) => {
+  const setup = createSetup(servers);
+  const [holder, rival] = createProcesses(setup);
+  const lease = await acquire(setup, holder);
+  expect(await setup.run(rival.tryAcquire("a"))).toBeNull();
+  await setup.run(lease.extend());
+  await setup.release(lease);
+  expect(await setup.run(tryAcquireOrExtendByOwner(holder, "a", ann))).toBe(true);
+  expect(await setup.run(extendByOwner(rival, "a", ann))).toBe(true);
+  expect(await setup.run(releaseByOwner(holder, "a", ann))).toBe("released");
+  expect(listTestKeys(setup)).toEqual([]);
 });

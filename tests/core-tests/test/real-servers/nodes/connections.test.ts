@@ -32,7 +32,6 @@ for (const harness of allAdapters(10_000)) {
           .poll(() => lease.votes.map(({ outcome }) => outcome))
           .toEqual(Array(5).fill("granted"));
         expect(new Set(lease.votes.map(({ node }) => node)).size).toBe(5);
-        // A test key, by which the nodes are compared, may stand beside it for a moment.
         expect((await bed.keys()).every((keys) => keys.includes("lock:a"))).toBe(true);
         for (const proxy of proxies.slice(0, count)) proxy.dropReplies(1);
         await lease.extend();
