@@ -2,6 +2,7 @@ import {
   type RealServer,
   type RestServer,
   restServer,
+  type ServerOptions,
   type ServerPool,
   startCluster,
   startServers,
@@ -20,10 +21,14 @@ export interface Servers extends AsyncDisposable {
 }
 
 /** Starts real servers that can also be reached over HTTP, like Upstash's. */
-export async function startBoth(count = 3): Promise<Servers> {
-  const pool: ServerPool = await startServers(count);
+export async function startBoth(
+  count = 3,
+  options?: ServerOptions,
+): Promise<Servers & { readonly real: readonly RealServer[] }> {
+  const pool: ServerPool = await startServers(count, options);
   const rests: RestServer[] = await Promise.all(pool.servers.map((server) => restServer(server)));
   return {
+    real: pool.servers,
     told: pool.servers.map(({ name, url }, index) => {
       const { url: restUrl, token } = rests[index]!;
       return { name, url, rest: { url: restUrl, token } };

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ConnectionOptions } from "node:tls";
-import { type RedisNode, Redlock } from "@redlatch/core";
+import { type RedisNode, Redlock, releaseByOwner, tryAcquireOrExtendByOwner } from "@redlatch/core";
 import {
   lazy,
   outcome,
@@ -14,8 +14,10 @@ import {
   startForwarder,
   startSentinel,
   startServers,
+  tcpProxy,
   type WatchedServers,
 } from "@redlatch/test-servers";
+import { memoryNode } from "@redlatch/testing";
 import { afterAll, afterEach, beforeAll, describe, expect, it, type TestContext, vi } from "vitest";
 import { adapterKinds, type ClientKind, clientKinds, directly, kindsWith } from "./client-kinds.ts";
 import { answering, send } from "./clients.ts";
@@ -324,6 +326,44 @@ it.concurrent.for(adapterKinds)(
     await Promise.all([lease.release(), client.close()]);
     await test.expect.poll(() => server.command("EXISTS", `lock:${resource}`)).toBe(0);
     await redlock.close({ graceMs: 0 });
+  },
+);
+
+it.concurrent.for(clientKinds)(
+  "a release by owner waits for a server that is away, or repeats its deletion there, over $kind",
+  async ({ open, topology }, { expect, onTestFinished }) => {
+    const server = (topology === "cluster" ? cluster : watched).servers[0] as RealServer;
+    const proxy = await tcpProxy(server);
+    const client = open({ master: server.port, via: proxy.port, sentinel: watched.sentinel.port });
+    const node = client.createNode();
+    const options = { nodeTimeoutMs: 5_000, onNodeListMismatch: "ignore" } as const;
+    const alone = new Redlock([node], options);
+    const inMinority = new Redlock([node, memoryNode(), memoryNode()], options);
+    onTestFinished(async () => {
+      await Promise.all([alone.close({ graceMs: 0 }), inMinority.close({ graceMs: 0 })]);
+      await client.close().finally(() => proxy.stop());
+    });
+    await Promise.all([client.ready, answering(node)]);
+    const tag = `{${crypto.randomUUID()}}`;
+    const countKeys = () => server.command("EXISTS", `lock:${tag}a`, `lock:${tag}b`);
+    const ann = { owner: "ann", ttlMs: 600_000 };
+    await tryAcquireOrExtendByOwner(alone, `${tag}a`, ann);
+    await tryAcquireOrExtendByOwner(inMinority, `${tag}b`, ann);
+    await expect.poll(countKeys).toBe(2);
+
+    await proxy.refuse();
+    const failures = [alone, inMinority].map(
+      (redlock) => new Promise((resolve) => redlock.on("nodeFailed", resolve)),
+    );
+    const waiting = releaseByOwner(alone, `${tag}a`, { ...ann, outageWaitMs: 60_000 });
+    expect(await releaseByOwner(inMinority, `${tag}b`, ann)).toBe("released");
+    await Promise.all(failures);
+    // Long enough for a repetition to fail, too.
+    await sleep(1_500);
+    expect(await countKeys()).toBe(2);
+    await proxy.listen();
+    expect(await waiting).toBe("released");
+    await expect.poll(countKeys, { timeout: 45_000 }).toBe(0);
   },
 );
 
