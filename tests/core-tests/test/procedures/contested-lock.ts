@@ -24,7 +24,8 @@ export class ContestedLock {
     const wallMs = () => this.clock.wallMs() + (name === "A" ? this.offsetMs : 0);
     return memoryNode({ name, clock: { wallMs } });
   });
-  #tokens = 0;
+  /** Calls by owner need tokens of one length. */
+  #tokens = 100_000;
 
   /** @param options - The defaults of all processes. */
   constructor(options: RedlockOptions = {}) {
