@@ -6,8 +6,8 @@ import { isAuxiliaryKey, parsePermitName } from "../key-names.ts";
 import { compilePattern } from "./compile-pattern.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
 import { READERS_TOKEN } from "./read-status.ts";
+import { withoutTestKeys } from "./same-server-keys.ts";
 import { scanKeys } from "./scan-keys.ts";
-import { withoutTestKeys } from "./test-keys.ts";
 
 const SEARCH_MS = 30_000;
 /** How many locks are inspected at the same time. */

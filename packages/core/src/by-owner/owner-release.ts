@@ -18,7 +18,7 @@ export class OwnerRelease {
   readonly #call: OwnerCall;
   /** The rounds that a majority has answered. */
   readonly #rounds: Round[] = [];
-  /** It also names the tokens of all earlier deletions. */
+  /** Its command also names the tokens of all earlier deletions. */
   #lastDeletion: { readonly command: ScriptCommand; readonly round: Round } | undefined;
 
   constructor(call: OwnerCall) {
@@ -38,7 +38,7 @@ export class OwnerRelease {
 
       const hasNewTokens = listOwnersTokens(this.#listVotes()).length > tokens.length;
       if (!hasNewTokens) return this.#rounds.some(mayHaveHeld) ? "released" : "expired";
-      // A deletion finds a new token after an extension. The later it does, the likelier that is the owner's next hold.
+      // An extension has replaced a token. After this time, the new one could belong to the owner's next hold.
       if (this.#lastDeletion && clock.monotonicMs() >= giveUpAtMs) return "unreachable";
     }
   }
