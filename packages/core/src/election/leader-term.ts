@@ -4,6 +4,7 @@ import type { LeaseState } from "../lease/lease-state.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { LeaderTerm } from "./base-election.ts";
 import type { ElectionSettings } from "./election-options.ts";
+import type { LeaderHealth } from "./leader-health.ts";
 import { writeRecord } from "./leader-record.ts";
 import { Renewal } from "./renewal.ts";
 
@@ -17,27 +18,25 @@ export class QuorumLeaderTerm implements LeaderTerm {
   readonly term: number;
   readonly #leaseState: LeaseState;
   readonly #settings: ElectionSettings;
+  readonly #health: LeaderHealth;
   readonly #renewal: Renewal;
   /** Until when the leader may lead without another renewal. This is before its lease ends. */
   #leadsUntil: Instant;
   /** When to write the record next, by the monotonic clock. */
   #recordAtMs = 0;
 
-  constructor(
-    leaseState: LeaseState,
-    settings: ElectionSettings,
-    isHealthy: () => Promise<boolean>,
-  ) {
+  constructor(leaseState: LeaseState, settings: ElectionSettings, health: LeaderHealth) {
     const { heldSince, claim } = leaseState.lock;
     const { clock, background } = leaseState.nodeGroup;
     this.term = claim.fence as number;
     this.#leaseState = leaseState;
     this.#settings = settings;
+    this.#health = health;
     this.#leadsUntil = laterBy(heldSince, settings.renewDeadlineMs);
     this.#writeRecord(settings.leaseMs * RECORD_LEASES);
     this.#renewal = new Renewal(clock, {
       check: () => (background.isClosed ? 0 : this.#check()),
-      isHealthy,
+      isHealthy: () => health.check(),
       renew: () => this.#renew().catch(() => {}),
       nextMs: (fromMs) => fromMs + settings.retryPeriodMs,
       after: (ms, callback) => background.schedule(ms, callback),
@@ -70,14 +69,11 @@ export class QuorumLeaderTerm implements LeaderTerm {
     }
     const leftMs = remainingMs(this.#leadsUntil, readClocks(nodeGroup.clock));
     if (leftMs > 0) return leftMs;
-    this.abort(
-      new LeaseLostError(
-        resources,
-        `not renewed within renewDeadlineMs (${this.#settings.renewDeadlineMs} ms)`,
-        undefined,
-        extender.obstacle,
-      ),
+    const why = this.#health.explain(
+      `not renewed within renewDeadlineMs (${this.#settings.renewDeadlineMs} ms)`,
+      extender.obstacle,
     );
+    this.abort(new LeaseLostError(resources, why, undefined, extender.obstacle));
     return Infinity;
   }
 
@@ -88,6 +84,7 @@ export class QuorumLeaderTerm implements LeaderTerm {
     } = this.#leaseState;
     const { renewDeadlineMs, leaseMs } = this.#settings;
     const from = readClocks(clock);
+    this.#health.clearObstacle();
     await extender.extend();
     this.#leadsUntil = laterDeadline(
       this.#leadsUntil,

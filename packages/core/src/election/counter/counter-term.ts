@@ -5,6 +5,7 @@ import { COUNTER_ELECTION_CAMPAIGN, COUNTER_ELECTION_RESIGN } from "../../lua/sc
 import { unsupportedError } from "../../nodes/run-script.ts";
 import { type Instant, readClocks } from "../../runtime/clock.ts";
 import type { LeaderTerm } from "../base-election.ts";
+import type { LeaderHealth } from "../leader-health.ts";
 import { Renewal } from "../renewal.ts";
 import type { CounterNode } from "./counter-node.ts";
 import type { CounterSettings } from "./counter-options.ts";
@@ -16,8 +17,8 @@ import type { CounterSettings } from "./counter-options.ts";
 export class CounterTerm implements LeaderTerm {
   /** When this candidate was elected, by the node's clock, in microseconds. */
   term = 0;
-  /** Called before each renewal. */
-  isHealthy: () => Promise<boolean> = () => Promise.resolve(true);
+  /** Set when this process leads. Until then, nothing holds back a renewal. */
+  health: LeaderHealth | undefined;
   readonly #counterNode: CounterNode;
   readonly #settings: CounterSettings;
   readonly #id: string;
@@ -55,8 +56,9 @@ export class CounterTerm implements LeaderTerm {
     const { clock, retryPeriodMs } = settings;
     this.#renewal = new Renewal(clock, {
       check: () => (this.#isHeld() ? this.#leftMs() : 0),
-      isHealthy: () => this.isHealthy(),
+      isHealthy: () => this.health?.check() ?? Promise.resolve(true),
       renew: () => {
+        this.health?.clearObstacle();
         this.#lastIncrement = this.#increment();
         return this.#lastIncrement;
       },
@@ -152,7 +154,8 @@ export class CounterTerm implements LeaderTerm {
   /** Whether the term is not over. Once this has returned false, the term is lost for good. */
   #isHeld(): boolean {
     if (!this.#isOver && this.#leftMs() <= 0) {
-      this.#lose(`not renewed within its term (${this.#settings.termMs} ms)`);
+      const why = `not renewed within its term (${this.#settings.termMs} ms)`;
+      this.#lose(this.health?.explain(why, this.#failure) ?? why);
     }
     return !this.#isOver;
   }
