@@ -20,8 +20,10 @@ function sleep(ms: number, _value: undefined, { signal }: { signal: AbortSignal 
 }
 
 /** Runs the example of a source file. `scope` has what the example imports or declares. */
-function runExample(file: string, scope: Record<string, unknown>): Promise<void> {
-  const body = codeIn(file, "ts").replaceAll(/^(import|declare) .*$/gm, "");
+function runExample(file: string, scope: Record<string, unknown>, pauseMs: number): Promise<void> {
+  const body = codeIn(file, "ts")
+    .replaceAll(/^(import|declare) .*$/gm, "")
+    .replace("1_000", String(pauseMs));
   const code = ts.transpile(`(async () => {${body}})()`, { target: ts.ScriptTarget.ES2022 });
   return new Function(...Object.keys(scope), `return ${code}`)(...Object.values(scope));
 }
@@ -45,18 +47,18 @@ describe.each([
   ["Election", "packages/core/src/election/election.ts"],
   ["CounterElection", "packages/core/src/election/counter/counter-election.ts"],
 ])("in the example of %s", (_, file) => {
-  function startReplicas() {
+  function startReplicas(pauseMs = 1_000) {
     const node = memoryNode();
     const tick = vi.fn(async () => {});
     const onEnd = vi.fn();
     const shared = { Election, CounterElection, sleep, node, tick, shutdown: controller.signal };
     for (let replica = 0; replica < 2; replica++) {
-      runExample(file, { ...shared, redlock: new Redlock([node]) }).then(onEnd, onEnd);
+      runExample(file, { ...shared, redlock: new Redlock([node]) }, pauseMs).then(onEnd, onEnd);
     }
     return { node, tick, onEnd };
   }
 
-  it("the leader stays for longer than stallMs while all is well", async () => {
+  it("the leader stays while all is well", async () => {
     const { tick } = startReplicas();
     await vi.advanceTimersByTimeAsync(FIVE_MINUTES_MS);
     expect(tick.mock.calls.length).toBeGreaterThan(250);
@@ -74,22 +76,27 @@ describe.each([
     expect(console.error).not.toHaveBeenCalled();
   });
 
-  it("a tick that keeps failing is logged and tried at most twice a minute, and no replica leaves", async () => {
+  it("a tick that keeps failing is logged and tried at its usual interval, and no replica leaves", async () => {
     const { tick, onEnd } = startReplicas();
     tick.mockRejectedValue(new Error("the database is read-only"));
     await vi.advanceTimersByTimeAsync(FIVE_MINUTES_MS);
     expect(onEnd).not.toHaveBeenCalled();
-    expect(tick.mock.calls.length).toBeGreaterThan(2);
-    expect(tick.mock.calls.length).toBeLessThanOrEqual(11);
+    expect(tick.mock.calls.length).toBeGreaterThan(250);
+    expect(tick.mock.calls.length).toBeLessThanOrEqual(301);
     expect(console.error).toHaveBeenCalledTimes(tick.mock.calls.length);
   });
 
-  it("another replica takes over if a tick hangs, and the old leader says so", async () => {
+  it("a tick runs once an hour if the pause is changed to an hour", async () => {
+    const { tick } = startReplicas(3_600_000);
+    await vi.advanceTimersByTimeAsync(3_700_000);
+    expect(tick).toHaveBeenCalledTimes(2);
+  });
+
+  it("no other tick starts beside a slow one", async () => {
     const { tick } = startReplicas();
     tick.mockReturnValueOnce(new Promise(() => {}));
     await vi.advanceTimersByTimeAsync(FIVE_MINUTES_MS);
-    expect(tick.mock.calls.length).toBeGreaterThan(100);
-    expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("no longer"));
+    expect(tick).toHaveBeenCalledOnce();
   });
 
   it.each([
