@@ -215,3 +215,10 @@ describe.each([
     expect(await lead(election, () => {})).toEqual([]);
   });
 });
+
+it("the warning of an expired lease names autoExtend, and the value for onLost", async () => {
+  const lease = await redlock.acquire("a");
+  await outliveTtl();
+  await lease.release();
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/onLost: "throw".*autoExtend: true/)]]);
+});
