@@ -53,6 +53,27 @@ it("doctor sees without INFO that the masters of a Cluster are not replicas", as
   expect(text).toMatch(/^ok +replica$/m);
 });
 
+it.concurrent.for([
+  { state: "hangs", fault: "hang", index: 1 },
+  { state: "hangs", fault: "hang", index: 2 },
+  { state: "is down", fault: "kill", index: 1 },
+  { state: "is down", fault: "kill", index: 2 },
+] as const)(
+  "doctor names master $index of a Cluster if it $state",
+  async ({ fault, index }, test) => {
+    await using broken = await startCluster(3);
+    const master = broken.servers[index]!;
+    await master[fault]();
+    const { code, text } = await doctor("--strict", { REDLATCH_NODES: broken.servers[0]!.url });
+    test
+      .expect(text)
+      .toMatch(
+        new RegExp(`^error +reachable .* its master ${master.host}:${master.port} does not answer`),
+      );
+    test.expect(code).toBe(1);
+  },
+);
+
 /** Runs a check on a Cluster whose masters, which are named 0, 1 and so on, have these results. */
 function checkMasters(...results: (Problem | Error | undefined)[]) {
   const shards = results.map((_, index) => ({ node: { name: `${index}` } }));

@@ -2,7 +2,7 @@ import type { Connection } from "../connection/connect.ts";
 import { inTime } from "../connection/in-time.ts";
 import { reasonText } from "../errors/reason.ts";
 import { checkClock } from "./clock.ts";
-import { checkLatency, checkMaster, contact } from "./contact.ts";
+import { checkLatency, checkMaster, checkReachable } from "./contact.ts";
 import { onEachShard } from "./each-shard.ts";
 import { checkFailover } from "./failover.ts";
 import type { Check, Finding } from "./finding.ts";
@@ -52,12 +52,8 @@ export async function examine(
 
 async function examineFirst(server: Server): Promise<readonly Finding[]> {
   const node = server.node.name;
-  try {
-    await contact(server);
-  } catch (cause) {
-    const message = `does not answer: ${reasonText(cause as Error)}`;
-    return [{ check: "reachable", node, level: "error", message }];
-  }
+  const problem = await checkReachable(server);
+  if (problem) return [{ check: "reachable", node, ...problem }];
   return [
     { check: "reachable", node, level: "ok" },
     await run("replica", onEachShard(checkMaster), server),
