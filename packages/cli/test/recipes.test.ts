@@ -1,7 +1,9 @@
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { type AddressInfo, connect } from "node:net";
 import { delimiter, join } from "node:path";
+import { createServer } from "node:tls";
 import { startServers } from "@redlatch/test-servers";
 import { describe, it, type TestContext } from "vitest";
 import { parseDuration } from "../src/arguments/duration.ts";
@@ -115,4 +117,32 @@ it.concurrent("with the recipe for migrations, the server does not start after a
   const { run, readLog } = await createSite(test, { knex: "echo half >schema; exit 3", ...SERVER });
   test.expect(await run(MIGRATE)).toBe(3);
   test.expect(readLog()).toBe("");
+});
+
+it("the steps for a self-signed certificate run the job, which still verifies certificates", async (test) => {
+  const { server, run, readLog } = await createSite(test, {
+    "backup.sh": 'echo "done$NODE_TLS_REJECT_UNAUTHORIZED" >>log',
+  });
+  const [key, cert] = [join(folder, "self-signed-key"), join(folder, "self-signed-cert")];
+  const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=redis.test".split(" ");
+  execFileSync("openssl", [...request, "-keyout", key, "-out", cert], { stdio: "ignore" });
+  const proxy = createServer({ key: readFileSync(key), cert: readFileSync(cert) }, (socket) => {
+    const redis = connect(server.port, server.host).on("error", () => socket.destroy());
+    socket.on("error", () => redis.destroy());
+    socket.pipe(redis).pipe(socket);
+  }).listen(0, "127.0.0.1");
+  test.onTestFinished(() => void proxy.close());
+  await once(proxy, "listening");
+  const { port } = proxy.address() as AddressInfo;
+  const runOverTls = (line: string) => run(`REDIS_URL=rediss://127.0.0.1:${port} ${line}`);
+  const [printed] = /^NODE_TLS_REJECT_UNAUTHORIZED=.*/m.exec(
+    readPage("reference/command-line.md"),
+  )!;
+
+  test.expect(await runOverTls("redlatch status backup")).toBe(69);
+  test
+    .expect(await runOverTls(`redlatch run --cacert ${cert} --sni redis.test backup -- backup.sh`))
+    .toBe(0);
+  test.expect(await runOverTls(printed)).toBe(0);
+  test.expect(readLog()).toBe("done\ndone\n");
 });
