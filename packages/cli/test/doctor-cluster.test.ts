@@ -1,6 +1,7 @@
-import { type ServerPool, startCluster } from "@redlatch/test-servers";
+import { type ServerPool, startCluster, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { PERMISSIONS } from "../src/connection/acl.ts";
+import { FIRST_CONTACT_MS } from "../src/connection/link.ts";
 import { onEachShard } from "../src/doctor/each-shard.ts";
 import { error, note, type Problem, warning } from "../src/doctor/finding.ts";
 import type { Server } from "../src/doctor/server.ts";
@@ -73,6 +74,29 @@ it.concurrent.for([
     test.expect(code).toBe(1);
   },
 );
+
+it("doctor names the master for whose failure a Cluster is down", async () => {
+  await using broken = await startCluster(3);
+  const [first, second, master] = broken.servers;
+  await master!.kill();
+  for (const server of [first, second])
+    await server!.command("CONFIG", "SET", "cluster-node-timeout", "500");
+  await expect
+    .poll(() => first!.command("CLUSTER", "INFO"), { timeout: 30_000 })
+    .toContain("cluster_state:fail");
+  const { text } = await doctor("--strict", { REDLATCH_NODES: first!.url });
+  expect(text).toContain(`its master ${master!.host}:${master!.port} does not answer`);
+});
+
+it("doctor reports a stopped server without waiting to learn whether it is a Cluster", async () => {
+  await using pool = await startServers(1);
+  const server = pool.servers[0]!;
+  await server.kill();
+  const startMs = performance.now();
+  const { text } = await doctor("--strict", { REDLATCH_NODES: server.url });
+  expect(text).toMatch(/^error +reachable/);
+  expect(performance.now() - startMs).toBeLessThan(FIRST_CONTACT_MS);
+});
 
 /** Runs a check on a Cluster whose masters, which are named 0, 1 and so on, have these results. */
 function checkMasters(...results: (Problem | Error | undefined)[]) {

@@ -10,6 +10,8 @@ export interface Link {
   readonly node: RedisNode;
   /** How many replicas have to acknowledge a lock. */
   readonly minReplicas: number;
+  /** Whether the node has turned out to be a Cluster so far. */
+  readonly hasJoinedCluster?: boolean;
   /** The masters that the node consists of, for commands without a key. Only a Cluster has several. */
   findShards(): Promise<readonly RedisNode[]>;
   /** Opens another connection, to database 0. */

@@ -56,6 +56,10 @@ export class RedisLink implements Link {
     });
   }
 
+  get hasJoinedCluster(): boolean {
+    return this.#cluster !== undefined;
+  }
+
   async findShards(): Promise<readonly RedisNode[]> {
     if (!this.#cluster && !(await this.#isCluster())) return [this.node];
     const cluster = this.#joinCluster();
