@@ -41,6 +41,8 @@ export default defineConfig({
     config(markdown) {
       rewriteLinks(markdown, repository);
       markWideTables(markdown);
+      // Vue drops a line break between two elements, which would join their words.
+      markdown.renderer.rules["softbreak"] = () => " ";
     },
   },
 

@@ -68,3 +68,9 @@ it("a link to a source file leads to the repository, or to a copy if its address
   expect(resolve("../../docs/guides/fencing.md#redis")).toBe("/guides/fencing.md#redis");
   expect(resolve("../playground/README.md")).toBe(`${basePath}playground/`);
 });
+
+it("a link at the start of a source line is not joined to the word before it", () => {
+  const findJoined = (page: string) =>
+    readPage(page).match(/\w+\W?<\/(code|strong)><a href/g) ?? [];
+  expect(documentation.flatMap(findJoined)).toEqual([]);
+});
