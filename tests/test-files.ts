@@ -29,14 +29,7 @@ export const LIBRARY: string[] = LIBRARY_FOLDERS.map((folder) => `${folder}/test
 
 /** The files that `npm test` runs. A folder leaves out its `*.slow.test.ts`. */
 export const QUICK: string[] = toGlobs([
-  "packages/{bun,connection,core,driver,ioredis,opentelemetry,redis,reentrant,testing,upstash}/test/",
-  "packages/drop-in/test/{attempt,duration,holding,lease,password,retry,server-list,settings,tie,timing}",
-  "packages/redlock/test/{lock,scenarios,settings,using,warnings}",
-  "packages/redlock-4/test/{callbacks,lock,options,scenarios}",
-  "packages/redis-semaphore/test/{command-order,identifier,members,refresh,scenarios,split-vote,waiting}",
-  "packages/cli/test/{address-list,ask-node,connection,documentation,duration,frame,program,proof,rest-link,run,switch}",
-  "packages/cli/test/supervision/{deadline,job-members,messages,options,process-tree,run-while-held}",
-  "packages/cli/test/supervision/{running-command,watchdog-process}",
+  ...listTestedFolders("packages").map((folder) => `${folder}/test/`),
   "tests/core-tests/test/{memory,simulation/by-owner,simulation/scenarios}/",
   "tests/core-tests/test/{docs/reference-defaults,layers,simulation/first-seeds}",
   "tests/core-tests/test/lua-files/{declared-keys,generated}",

@@ -8,7 +8,7 @@ import { type AnyLock, libraries } from "./libraries.ts";
 import { useServers } from "./servers.ts";
 
 // Programs as people write them for redis-semaphore, and what its documentation says. They run with the original
-// package and with ours. improvements.test.ts has the differences.
+// package and with ours. improvements.slow.test.ts has the differences.
 
 const servers = useServers();
 
