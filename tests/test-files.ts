@@ -37,7 +37,13 @@ export const QUICK: string[] = toGlobs([
 ]).map((glob) => glob.replace("*.test.ts", "!(*.slow).test.ts"));
 
 /** The files that `npm run test:packaging` runs. `npm run test:full` runs all that neither list has. */
-export const PACKAGING: string[] = ["tests/install/test/packaging/*.test.ts"];
+export const PACKAGING: string[] = toGlobs([
+  "tests/install/test/packaging/",
+  // The slow tests of the repository's own tools.
+  "tests/install/test/choosing-tests",
+  "tests/core-tests/test/{mutations/mutations,simulation/runner}",
+  "benchmarks/test/scenarios",
+]);
 
 /**
  * The files that share workers. Most others break servers and connections, and a client that one of them leaves behind
@@ -64,7 +70,7 @@ function toGlobs(paths: readonly string[]): string[] {
   return paths.flatMap(expandBraces).map((name) => {
     const isFolder = name.endsWith("/");
     const path = isFolder ? name : `${name}.test.ts`;
-    if (!LIBRARY_FILES.some((file) => file.startsWith(path))) {
+    if (!existsSync(fromRoot(path))) {
       throw new Error(`No test file matches ${path}. Update the lists in tests/test-files.ts`);
     }
     return isFolder ? `${path}**/*.test.ts` : path;

@@ -1,7 +1,8 @@
 name: nightly
 
 # Tests use fixed seeds. This workflow tries new ones, which follow from the number of its run. It also checks the
-# packaging, which a new version of a package manager can break, and tries Windows and macOS.
+# packaging, which a new version of a package manager can break, tests the repository's tools, and tries Windows and
+# macOS.
 on:
   schedule:
     - cron: "43 2 * * *"

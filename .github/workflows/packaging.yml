@@ -11,7 +11,7 @@ jobs:
   packaging:
     name: npm run test:packaging
     runs-on: ubuntu-24.04
-    timeout-minutes: 20
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
