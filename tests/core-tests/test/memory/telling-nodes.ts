@@ -6,9 +6,7 @@ export function createClients(
   clients: number,
   nodes = 3,
 ): { setup: TestSetup; redlocks: readonly [Redlock, ...Redlock[]] } {
-  const setup = createSetup(nodes);
-  for (const node of setup.nodes)
-    node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
+  const setup = createSetup(nodes, { canSubscribe: true });
   const redlocks = Array.from({ length: clients }, () => setup.redlock());
   return { setup, redlocks: redlocks as [Redlock, ...Redlock[]] };
 }

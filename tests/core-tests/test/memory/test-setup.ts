@@ -21,6 +21,11 @@ const QUIET_AFTER_MS = 11_000;
 /** The setups of the current test, which are checked when it ends. */
 const setups = new Set<TestSetup>();
 
+export interface SetupOptions {
+  /** Gives the nodes `subscribe`, so that a release wakes waiting calls. Otherwise these calls poll. */
+  readonly canSubscribe?: boolean;
+}
+
 /** Nodes and a clock for one test. When the test ends nothing may be left on them. */
 export class TestSetup {
   readonly clock: VirtualClock = virtualClock();
@@ -30,13 +35,18 @@ export class TestSetup {
   #sleptMs = 0;
   #tokens = 0;
 
-  constructor(nodes: number) {
+  constructor(nodes: number, { canSubscribe = false }: SetupOptions = {}) {
     const startMs = this.clock.wallMs();
     // The nodes are other machines: they neither sleep nor jump with the client's.
     const nodeClock = { wallMs: () => startMs + this.clock.monotonicMs() + this.#sleptMs };
     this.nodes = Array.from({ length: nodes }, (_, index) =>
       recordingNode(`node-${index + 1}`, this.clock, nodeClock),
     );
+    if (canSubscribe) {
+      for (const node of this.nodes) {
+        node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
+      }
+    }
     setups.add(this);
   }
 
@@ -115,7 +125,8 @@ export class TestSetup {
   }
 }
 
-export const createSetup = (nodes = 5): TestSetup => new TestSetup(nodes);
+export const createSetup = (nodes = 5, options?: SetupOptions): TestSetup =>
+  new TestSetup(nodes, options);
 
 /** Collects events of one kind. */
 export function heard<Name extends keyof RedlockEvents>(

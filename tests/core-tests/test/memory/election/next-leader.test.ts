@@ -35,17 +35,8 @@ async function gapMs(
   return (electedAtMs[1] ?? Infinity) - resignedAtMs;
 }
 
-/** Nodes that tell of releases. */
-function tellingBench(): TestSetup {
-  const setup = createSetup(3);
-  for (const node of setup.nodes) {
-    node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
-  }
-  return setup;
-}
-
 it("a leader that has resigned is followed at once, even if its releases reach a majority after a first notification", async () => {
-  const setup = tellingBench();
+  const setup = createSetup(3, { canSubscribe: true });
   const gap = await gapMs(setup, {}, () => {
     for (const node of setup.nodes.slice(1)) node.fault = only("release", late(setup.clock, 20));
   });
@@ -53,12 +44,12 @@ it("a leader that has resigned is followed at once, even if its releases reach a
 });
 
 it("a leader that has resigned is followed within a few retry periods if no candidate hears of it", async () => {
-  const setup = tellingBench();
+  const setup = createSetup(3);
   for (const node of setup.nodes) node.subscribe = async () => async () => {};
   expect(await gapMs(setup, {}, () => {})).toBeLessThanOrEqual(3.2 * TIMES.retryPeriodMs);
 });
 
 it("a leader that has resigned is followed within a few retry periods if it publishes nothing", async () => {
-  const gap = await gapMs(tellingBench(), { wakeUp: false }, () => {});
+  const gap = await gapMs(createSetup(3, { canSubscribe: true }), { wakeUp: false }, () => {});
   expect(gap).toBeLessThanOrEqual(3.2 * TIMES.retryPeriodMs);
 });

@@ -62,10 +62,7 @@ it("a call gets the lock if nodes with an unknown history may vote again just be
 });
 
 it("a node with an unknown history is seldom asked if too few others could grant, whatever releases are published", async () => {
-  const setup = createSetup(4);
-  for (const node of setup.nodes) {
-    node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
-  }
+  const setup = createSetup(4, { canSubscribe: true });
   await guarded(setup);
   for (const { memory } of setup.nodes.slice(2)) memory.flush();
   const redlock = setup.redlock({ ...REFUSE_UNGUARDED, retryDelayMs: 10 });

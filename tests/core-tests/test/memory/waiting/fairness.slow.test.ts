@@ -7,14 +7,13 @@ const DURATION_MS = 10_000;
 
 /** Nodes that tell of releases and answer after `delayMs`. */
 function slowBench(...delaysMs: readonly number[]): TestSetup {
-  const setup = createSetup(delaysMs.length);
+  const setup = createSetup(delaysMs.length, { canSubscribe: true });
   setup.nodes.forEach((node, index) => {
     const delayed: Fault = async (_, execute) => {
       await pause(setup, delaysMs[index] as number);
       return execute();
     };
     Object.assign(node, { ordered: true, fault: delayed });
-    node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
   });
   return setup;
 }

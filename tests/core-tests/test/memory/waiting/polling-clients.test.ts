@@ -9,9 +9,8 @@ const pause = (setup: TestSetup, ms: number): Promise<void> =>
 
 /** Three nodes that tell of releases and answer after a millisecond. */
 function slowBench(): TestSetup {
-  const setup = createSetup(3);
+  const setup = createSetup(3, { canSubscribe: true });
   for (const node of setup.nodes) {
-    node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
     node.fault = async (_, execute) => {
       await pause(setup, 1);
       return execute();

@@ -1,18 +1,7 @@
 import type { Lease } from "@redlatch/core";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { first, only, type RecordingNode, slowReply } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
-
-/** Nodes that tell of releases. */
-function tellingBench(nodes: number, tells = nodes): TestSetup {
-  const setup = createSetup(nodes);
-  for (const node of setup.nodes.slice(0, tells)) tell(node);
-  return setup;
-}
-
-function tell(node: RecordingNode): void {
-  node.subscribe = (channel, listener) => node.memory.subscribe(channel, listener);
-}
 
 /** The first waiter listens to its own channel, and to that of the lock. */
 const CHANNELS = 2;
@@ -27,7 +16,7 @@ async function settled(setup: TestSetup): Promise<void> {
 }
 
 it("a waiting call gets the lock as soon as it is notified of a release, long before its retry delay ends", async () => {
-  const setup = tellingBench(5);
+  const setup = createSetup(5, { canSubscribe: true });
   const [holder, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 5_000 })];
   const lease = await setup.run(holder.acquire("a"));
   const waiter = setup.watch(other.acquire("a"));
@@ -39,7 +28,8 @@ it("a waiting call gets the lock as soon as it is notified of a release, long be
 });
 
 it("a waiting call is woken if only some nodes can notify it, a few milliseconds after the first one", async () => {
-  const setup = tellingBench(5, 1);
+  const setup = createSetup(5, { canSubscribe: true });
+  for (const node of setup.nodes.slice(1)) delete node.subscribe;
   const [holder, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 5_000 })];
   const lease = await setup.run(holder.acquire("a"));
   const waiter = setup.watch(other.acquire("a"));
@@ -75,7 +65,7 @@ it("a plain lock's release wakes a waiting call at once although the lock was on
 });
 
 it("a waiting call does not miss a release that happens before its subscription is confirmed", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3);
   for (const node of setup.nodes) {
     node.subscribe = async (channel, listener) => {
       await new Promise<void>((resolve) => void setup.clock.after(50, resolve));
@@ -95,7 +85,7 @@ it("a waiting call does not miss a release that happens before its subscription 
 });
 
 it("a waiting call is notified of the next release by others after its own last lease has expired", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [one, other] = [setup.redlock({ retryDelayMs: 5_000 }), setup.redlock()];
   const before = await setup.run(other.acquire("a"));
   const waiting = one.acquire("a", { ttlMs: 300 });
@@ -114,7 +104,7 @@ it("a waiting call is notified of the next release by others after its own last 
 });
 
 it("a waiting call is notified of the next release by others after its own last one came before its subscription", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3);
   for (const node of setup.nodes) {
     node.subscribe = async (channel, listener) => {
       await new Promise<void>((resolve) => void setup.clock.after(50, resolve));
@@ -138,14 +128,15 @@ it("a waiting call is notified of the next release by others after its own last 
 });
 
 it("a waiting call is woken even if no node could notify it when it began to wait, as after a restart", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [holder, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 100, retryJitter: 0 })];
   const lease = await setup.run(holder.acquire("a"));
-  for (const node of setup.nodes)
-    node.subscribe = async () => Promise.reject(new Error("not connected"));
+  const refusals = setup.nodes.map((node) =>
+    vi.spyOn(node, "subscribe").mockRejectedValue(new Error("not connected")),
+  );
   const waiter = setup.watch(other.acquire("a"));
   await settled(setup);
-  setup.nodes.forEach(tell);
+  for (const refusal of refusals) refusal.mockRestore();
   // Past the next attempt, and long before the one after it.
   await setup.clock.advance(150);
   await setup.release(lease);
@@ -180,7 +171,7 @@ it.each<[what: string, subscribe: RecordingNode["subscribe"]]>([
 });
 
 it("a message without a release costs a waiting call one attempt, and nothing else", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [holder, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 5_000 })];
   const attempts = heard(other, "attempt");
   const lease = await setup.run(holder.acquire("a"));
@@ -197,7 +188,7 @@ it("a message without a release costs a waiting call one attempt, and nothing el
 });
 
 it("a process with wakeUp: false subscribes to nothing, and its releases notify nobody", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [holder, other] = [setup.redlock({ wakeUp: false }), setup.redlock({ wakeUp: false })];
   const lease = await setup.run(holder.acquire("a"));
   const waiting = other.acquire("a");
@@ -216,7 +207,7 @@ const listChannels = (setup: TestSetup): string[][] =>
     .filter((subscriptions) => subscriptions.length > 0);
 
 it("a subscription ends a second after the last waiting call, and at once on close", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [holder, other] = [setup.redlock(), setup.redlock()];
   const lease = await setup.run(holder.acquire("a"));
   await setup.failure(other.acquire("a", { waitMs: 50 }));
@@ -231,7 +222,7 @@ it("a subscription ends a second after the last waiting call, and at once on clo
 });
 
 it("a subscription lasts for a second after the last waiting call, and leaves nothing behind if calls come and go", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [holder, other] = [setup.redlock(), setup.redlock()];
   const lease = await setup.run(holder.acquire("a", { ttlMs: 20_000 }));
   const patience = async (): Promise<void> => {
@@ -251,7 +242,7 @@ it("a subscription lasts for a second after the last waiting call, and leaves no
 });
 
 it("there is no subscription if no call has to wait", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const redlock = setup.redlock();
   await setup.release(await setup.run(redlock.acquire("a")));
   await setup.release(await setup.run(redlock.tryAcquire("a")));
@@ -259,7 +250,7 @@ it("there is no subscription if no call has to wait", async () => {
 });
 
 it("all calls of one process that wait for a resource share one subscription", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [holder, other] = [setup.redlock(), setup.redlock()];
   const lease = await setup.run(holder.acquire("a"));
   const waiting = [1, 2, 3].map(() => other.acquire("a"));
@@ -270,13 +261,13 @@ it("all calls of one process that wait for a resource share one subscription", a
 });
 
 it("a release is published on the channels of its keys", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   await setup.release(await setup.run(setup.redlock().acquire(["a", "b"])));
   expect(listChannels(setup)).toEqual(setup.nodes.map(() => ["lock:a", "lock:b"]));
 });
 
 it("a release that undoes an attempt is not published", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const lease = await setup.run(setup.redlock().acquire("a"));
   setup.node(2).memory.flush();
   expect(await setup.run(setup.redlock().tryAcquire("a"))).toBeNull();
@@ -286,14 +277,14 @@ it("a release that undoes an attempt is not published", async () => {
 });
 
 it("a release is not published while minHoldMs keeps the keys", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   await setup.release(await setup.run(setup.redlock().acquire("a", { minHoldMs: 1_000 })));
   expect(listChannels(setup)).toEqual([]);
   await setup.clock.advance(1_001);
 });
 
 it("a release notifies other processes if the next call in its process still waits for another resource", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const redlock = setup.redlock();
   const [first, second] = [
     await setup.run(redlock.acquire("a")),
@@ -308,7 +299,7 @@ it("a release notifies other processes if the next call in its process still wai
 });
 
 it("a release notifies other processes, and competing calls of its own, if tryAcquire had got the lock past them", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   setup.occupy([0, 1, 2], 60_000);
   const [redlock, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 1_000 })];
   const waiter = setup.watch(redlock.acquire("a", { waitMs: 60_000 }));
@@ -327,7 +318,7 @@ it("a release notifies other processes, and competing calls of its own, if tryAc
 });
 
 it("a release notifies other processes if close ends the next call in its process at the same time", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [one, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 5_000 })];
   const untilTold = ({ signal }: Lease): Promise<void> =>
     new Promise((resolve) => void signal.addEventListener("abort", () => resolve()));
@@ -347,7 +338,7 @@ it("a release notifies other processes if close ends the next call in its proces
 });
 
 it("a release notifies other processes if the next call in its process stops waiting during its attempt", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [one, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 5_000 })];
   const lease = await setup.run(one.acquire("a"));
   const caller = new AbortController();
@@ -364,7 +355,7 @@ it("a release notifies other processes if the next call in its process stops wai
 });
 
 it("a release notifies other processes if a caller stops waiting whose attempt had denied theirs", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const [one, other] = [setup.redlock(), setup.redlock({ retryDelayMs: 5_000 })];
   for (const node of setup.nodes) node.fault = first(1, slowReply(setup.clock, 20));
   const caller = new AbortController();
@@ -378,7 +369,7 @@ it("a release notifies other processes if a caller stops waiting whose attempt h
 });
 
 it("a release notifies nobody for half a retry delay if a call of the same process is next", async () => {
-  const setup = tellingBench(3);
+  const setup = createSetup(3, { canSubscribe: true });
   const redlock = setup.redlock({ retryDelayMs: 100 });
   const waiting = Array.from({ length: 8 }, () => redlock.acquire("a"));
   const tellingAtMs: number[] = [];
