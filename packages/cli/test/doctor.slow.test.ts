@@ -226,6 +226,22 @@ it("doctor says which permissions an ACL user lacks, and needs no others itself"
   );
 });
 
+it("doctor also asks for +wait if the application has minReplicas", async () => {
+  await lazy!.command(
+    "ACL",
+    "SETUSER",
+    "no-scripts",
+    "on",
+    ">s3cret",
+    "~*",
+    "+@all",
+    "-@scripting",
+  );
+  const url = lazy!.url.replace("//", "//no-scripts:s3cret@");
+  const { message } = await doctor([url], ["--only", "locks", "--min-replicas", "1"]);
+  expect(message("locks")).toContain(`The ACL user needs ${PERMISSIONS.locks} +wait`);
+});
+
 it("doctor warns of a clock that is off, and fails because of that only if it is told to", async () => {
   const run = (offsetMs: number, ...args: string[]) => {
     const script = `const now=Date.now;Date.now=()=>now()+${offsetMs}`;
