@@ -90,17 +90,31 @@ function readExports(path: string): { checker: ts.TypeChecker; exports: ts.Symbo
   return { checker, exports: checker.getExportsOfModule(module) };
 }
 
+function readType(path: string, typeName: string): { checker: ts.TypeChecker; type: ts.Type } {
+  const { checker, exports } = readExports(path);
+  const symbol = exports.find(({ name }) => name === typeName);
+  if (!symbol) throw new Error(`${path} exports no type ${typeName}`);
+  return { checker, type: checker.getDeclaredTypeOfSymbol(symbol) };
+}
+
 /** The names of the values and types that a source file exports. */
 export const listExports = (path: string): string[] =>
   readExports(path).exports.map(({ name }) => name);
 
 /** The names that a type or interface of a source file is made of: its properties, or its string members. */
 export function listMembers(path: string, typeName: string): string[] {
-  const { checker, exports } = readExports(path);
-  const symbol = exports.find(({ name }) => name === typeName);
-  if (!symbol) throw new Error(`${path} exports no type ${typeName}`);
-  const type = checker.getDeclaredTypeOfSymbol(symbol);
+  const { checker, type } = readType(path, typeName);
   return type.isUnion()
     ? type.types.map((member) => String((member as ts.StringLiteralType).value))
     : checker.getPropertiesOfType(type).map(({ name }) => name);
+}
+
+/** For each property of an interface, the sorted names of that property's own fields. */
+export function listFields(path: string, typeName: string): Record<string, string[]> {
+  const { checker, type } = readType(path, typeName);
+  const entries = type.getProperties().map((property) => {
+    const fields = checker.getTypeOfSymbol(property).getProperties();
+    return [property.name, fields.map(({ name }) => name).sort()];
+  });
+  return Object.fromEntries(entries);
 }
