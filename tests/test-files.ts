@@ -19,11 +19,7 @@ const LIBRARY_FOLDERS = [
   "tests/test-servers",
 ];
 
-const LIBRARY_FILES = LIBRARY_FOLDERS.flatMap((folder) =>
-  readdirSync(fromRoot(`${folder}/test`), { recursive: true, encoding: "utf8" })
-    .filter((file) => file.endsWith(".test.ts"))
-    .map((file) => `${folder}/test/${file}`),
-);
+const LIBRARY_FILES = LIBRARY_FOLDERS.flatMap((folder) => listTestFiles(`${folder}/test/`));
 
 export const LIBRARY: string[] = LIBRARY_FOLDERS.map((folder) => `${folder}/test/**/*.test.ts`);
 
@@ -36,7 +32,10 @@ export const QUICK: string[] = toGlobs([
   "tests/core-tests/test/real-servers/{fencing/cluster,fencing/fencing,waiting/contention}",
 ]).map((glob) => glob.replace("*.test.ts", "!(*.slow).test.ts"));
 
-/** The files that `npm run test:packaging` runs. `npm run test:full` runs all that neither list has. */
+/**
+ * The files that `npm run test:packaging` runs. That tier has no project for `packages` or `tests/test-servers`.
+ * `npm run test:full` runs all files that neither list has.
+ */
 export const PACKAGING: string[] = toGlobs([
   "tests/install/test/packaging/",
   // The slow tests of the repository's own tools.
@@ -70,11 +69,20 @@ function toGlobs(paths: readonly string[]): string[] {
   return paths.flatMap(expandBraces).map((name) => {
     const isFolder = name.endsWith("/");
     const path = isFolder ? name : `${name}.test.ts`;
-    if (!existsSync(fromRoot(path))) {
+    const hasMatch = isFolder ? listTestFiles(path).length > 0 : existsSync(fromRoot(path));
+    if (!hasMatch) {
       throw new Error(`No test file matches ${path}. Update the lists in tests/test-files.ts`);
     }
     return isFolder ? `${path}**/*.test.ts` : path;
   });
+}
+
+/** @param folder - Ends with a slash. */
+function listTestFiles(folder: string): string[] {
+  if (!existsSync(fromRoot(folder))) return [];
+  return readdirSync(fromRoot(folder), { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".test.ts"))
+    .map((file) => `${folder}${file}`);
 }
 
 function expandBraces(path: string): string[] {
