@@ -30,6 +30,8 @@ const COMMITS = {
   "checked-before-work": "17c9d21a15a95f8e0307803a69a96d85930426d7",
   /** Version 0.5.0: locks by owner. */
   "added-locks-by-owner": "3c317ea0782e5a2063d669047a2e6958059f451c",
+  /** Version 0.6.0: a release by owner that outlasts an outage. */
+  "repeated-deletions": "fec439e3b3225874304c82bacddc877ab0e86260",
 };
 
 export type Release = keyof typeof COMMITS;
