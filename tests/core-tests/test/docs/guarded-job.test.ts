@@ -1,71 +1,85 @@
-import { QuorumUnreachableError, type Redlock } from "@redlatch/core";
-import { beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { createSetup, type TestSetup } from "../memory/test-setup.ts";
-import { runBlock } from "./run-block.ts";
+import { type RedlockOptions, runScheduled, type UsingOptions } from "@redlatch/core";
+import { describe, expect, it, vi } from "vitest";
+import { Deployment } from "../memory/deployment.ts";
+import { readSection } from "../procedures/manual.ts";
 
-interface Recipe {
-  everyNight(redlock: Redlock, job: () => Promise<void>): Promise<void>;
+const PAGE = readSection("operations/restart-guard.md", "Scheduled jobs");
+
+const readNumber = (pattern: RegExp): number =>
+  Number(pattern.exec(PAGE)![1]!.replace(/[_,]/g, ""));
+
+async function createGuarded(nodes: number, maxTtlMs: number, more: RedlockOptions = {}) {
+  const deployment = new Deployment(nodes);
+  const startProcess = () => deployment.redlock({ restartGuard: { maxTtlMs }, ...more });
+  await deployment.run(startProcess().trustNodes());
+  const job = vi.fn();
+  const start = (options: UsingOptions = {}) =>
+    runScheduled(startProcess(), "backup", "1", options, job);
+  const startOnThree = (options?: UsingOptions) =>
+    deployment.run(Promise.all([start(options), start(options), start(options)]));
+  return { deployment, job, start, startOnThree };
 }
 
-/** After this time, the `minHoldMs` of the recipe is over. */
-const EXPIRED_MS = 31_000;
+describe.each([
+  { nodes: 1, maxTtlMs: 30_000, fencing: false },
+  { nodes: 3, maxTtlMs: 30_000, fencing: false },
+  { nodes: 3, maxTtlMs: 10_000, fencing: false },
+  { nodes: 3, maxTtlMs: 10_000, fencing: true },
+])("with %o", ({ nodes, maxTtlMs, fencing }) => {
+  const outageWaitMs = fencing
+    ? readNumber(/With `fencing`, pass at least ([\d,]+)/)
+    : maxTtlMs + readNumber(/outageWaitMs: maxTtlMs \+ ([\d_]+)/);
 
-let recipe: Recipe;
-let setup: TestSetup;
-let redlock: Redlock;
+  it("a scheduled job with the printed option runs once, hours after a restart", async () => {
+    const { deployment, job, startOnThree } = await createGuarded(nodes, maxTtlMs, { fencing });
+    for (const server of deployment.servers) server.restart();
+    await deployment.clock.advance(12 * 3_600_000);
+    await startOnThree({ outageWaitMs });
+    expect(job).toHaveBeenCalledOnce();
+  });
 
-vi.mock("node:timers/promises", () => ({
-  setTimeout: (ms: number) => new Promise<void>((resolve) => setup.clock.after(ms, resolve)),
-}));
-
-beforeAll(async () => {
-  recipe = await runBlock<Recipe>("docs/operations/restart-guard.md", "guarded-job.ts");
+  it("a scheduled job with the printed option runs once if the servers restart when it is due", async () => {
+    const { deployment, job, startOnThree } = await createGuarded(nodes, maxTtlMs, { fencing });
+    for (const server of deployment.servers) {
+      server.kill();
+      deployment.clock.after(3_000, () => server.restart());
+    }
+    await startOnThree({ outageWaitMs });
+    expect(job).toHaveBeenCalledOnce();
+  });
 });
 
-beforeEach(async () => {
-  setup = createSetup(3);
-  redlock = setup.redlock({ restartGuard: { maxTtlMs: 30_000 } });
-  await setup.run(redlock.trustNodes());
+it("control: without that option, a scheduled job that begins the quarantine throws", async () => {
+  const { deployment, job, startOnThree } = await createGuarded(3, 30_000);
+  for (const server of deployment.servers) server.restart();
+  await expect(startOnThree()).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
+  expect(job).not.toHaveBeenCalled();
 });
 
-it("the recipe for a scheduled job with the restart guard runs it once, hours after a restart", async () => {
-  for (const { memory } of setup.nodes) memory.restart();
-  await setup.clock.advance(12 * 3_600_000);
-  const job = vi.fn(async () => {});
-  const machines = [redlock, setup.redlock({ restartGuard: { maxTtlMs: 30_000 } })];
-  await setup.run(Promise.all(machines.map((machine) => recipe.everyNight(machine, job))));
-  expect(job).toHaveBeenCalledOnce();
-  await setup.clock.advance(EXPIRED_MS);
-});
-
-it("the recipe for a scheduled job with the restart guard does not repeat a job that fails at another lock", async () => {
-  const cause = new Error("quarantined");
-  const vote = { node: "other", outcome: "failed", cause, quarantinedMs: 40_000 } as const;
-  const error = new QuorumUnreachableError(["inner"], [vote], 1);
-  const job = vi.fn(() => Promise.reject(error));
-  expect(await setup.failure(recipe.everyNight(redlock, job))).toBe(error);
-  expect(job).toHaveBeenCalledOnce();
-  await setup.clock.advance(EXPIRED_MS);
+it("a guarded job runs once within the stated difference of start times, however long Redis stalls during the run", async () => {
+  const maxTtlMs = readNumber(/`maxTtlMs` of (\d+) seconds/) * 1_000;
+  const lateMs = readNumber(/start a run within (\d+) seconds/) * 1_000 - 100;
+  for (let stallMs = lateMs; stallMs < maxTtlMs + 5_000; stallMs += 250) {
+    const { deployment, job, start } = await createGuarded(1, maxTtlMs);
+    const server = deployment.servers[0]!;
+    job.mockImplementation(() => {
+      server.hang();
+      deployment.clock.after(stallMs, () => server.resume());
+    });
+    const late = deployment.sleep(lateMs).then(() => start());
+    await deployment.run(Promise.allSettled([start(), late]));
+    expect(job, `in a stall of ${stallMs} ms`).toHaveBeenCalledOnce();
+  }
 });
 
 it("inspect begins the quarantine, so a rolling restart with it leaves no node that abstains", async () => {
-  for (const { memory } of setup.nodes) {
-    memory.restart();
-    await setup.run(redlock.inspect("any"));
-    await setup.clock.advance(30_000);
+  const { deployment } = await createGuarded(3, 30_000);
+  const redlock = deployment.redlock({ restartGuard: { maxTtlMs: 30_000 } });
+  for (const server of deployment.servers) {
+    server.restart();
+    await deployment.run(redlock.inspect("any"));
+    await deployment.clock.advance(30_000);
   }
-  const { nodes } = await setup.run(redlock.inspect("any"));
+  const { nodes } = await deployment.run(redlock.inspect("any"));
   expect(nodes.map(({ state }) => state)).toEqual(["free", "free", "free"]);
-});
-
-it("the recipe for a scheduled job with the restart guard runs it once if the servers restart when it is due", async () => {
-  for (const { memory } of setup.nodes) {
-    memory.kill();
-    setup.clock.after(3_000, () => memory.restart());
-  }
-  const job = vi.fn(async () => {});
-  const machines = [redlock, setup.redlock({ restartGuard: { maxTtlMs: 30_000 } })];
-  await setup.run(Promise.all(machines.map((machine) => recipe.everyNight(machine, job))));
-  expect(job).toHaveBeenCalledOnce();
-  await setup.clock.advance(EXPIRED_MS);
 });
