@@ -5,7 +5,8 @@ import { LockRecorder } from "./lock-recorder.ts";
 export interface InstrumentOptions {
   /**
    * Returns the name of a resource for metrics and spans, for example `invoice` for `invoice:42`. Each name is a time
-   * series of its own, so return only a few different ones, or undefined.
+   * series of its own, so return only a few different ones, or undefined. Never return whole names: `runScheduled`
+   * locks a new resource for each run.
    *
    * @defaultValue none: metrics and spans contain no names of resources
    */

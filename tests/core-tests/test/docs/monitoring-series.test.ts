@@ -1,3 +1,4 @@
+import { runScheduled } from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { dashboard } from "./grafana-dashboard.ts";
 import {
@@ -64,6 +65,20 @@ describe.each(METRIC_SOURCES)("with the printed code for %s", (source) => {
     const alerts = codeIn(GUIDE, "yaml").split("- alert: ").slice(1);
     expect(alerts).not.toEqual([]);
     for (const alert of alerts) expect(findMissing(alert, series, source), alert).toEqual([]);
+  });
+
+  it("the runs of a scheduled job add no series", async () => {
+    const { clock, redlock } = new MonitoredProcess();
+    const scrape = await measureAsPrinted(redlock, source);
+    async function listSeriesAfter(runs: readonly (Date | string)[]): Promise<string[]> {
+      // The second call of each run is a duplicate.
+      for (const run of [...runs, ...runs])
+        await clock.runUntil(runScheduled(redlock, "cleanup", run, () => {}));
+      return [...(await scrape()).keys()];
+    }
+    const series = await listSeriesAfter([new Date(0)]);
+    expect(series.join()).toContain('outcome="held"');
+    expect(await listSeriesAfter([new Date(60_000), "2027-01-01T03:00:00Z", "7"])).toEqual(series);
   });
 
   it("the dashboard reads only metrics, labels and values that exist", async () => {
