@@ -21,6 +21,9 @@ const REQUIRE = `import { getBuiltinModule } from "node:process"; const require 
 
 type Ask = (told: unknown) => Promise<Said["results"]>;
 
+/** Calls the Worker's `scheduled` handler, as a cron trigger does. */
+type Trigger = (scheduledTime: Date) => Promise<void>;
+
 /** Sends one request to a new Worker. */
 export const runWorker = (options: WorkerOptions, told: unknown): ReturnType<Ask> =>
   withWorker(options, (ask) => ask(told));
@@ -28,11 +31,12 @@ export const runWorker = (options: WorkerOptions, told: unknown): ReturnType<Ask
 /** Bundles the program like a Worker's build, and runs it in workerd. */
 export async function withWorker<Value>(
   { driver, nodejsCompat, program = "worker.mjs" }: WorkerOptions,
-  use: (ask: Ask) => Promise<Value>,
+  use: (ask: Ask, trigger: Trigger) => Promise<Value>,
 ): Promise<Value> {
   const complaints: string[] = [];
   const miniflare = new Miniflare({
     cf: false,
+    unsafeTriggerHandlers: true,
     handleRuntimeStdio(stdout: Readable, stderr: Readable) {
       for (const stream of [stdout, stderr]) {
         stream.on("data", (data) => complaints.push(String(data)));
@@ -55,8 +59,14 @@ export async function withWorker<Value>(
     if (response.ok) return (JSON.parse(text) as Said).results;
     throw new Error(`the worker answered ${response.status}: ${text}\n${complaints.join("")}`);
   };
+  const trigger: Trigger = async (scheduledTime) => {
+    const url = `http://worker.test/cdn-cgi/handler/scheduled?time=${scheduledTime.getTime()}`;
+    const response = await miniflare.dispatchFetch(url);
+    const text = await response.text();
+    if (!response.ok) throw new Error(`the handler failed: ${text}\n${complaints.join("")}`);
+  };
   try {
-    return await use(ask);
+    return await use(ask, trigger);
   } finally {
     await miniflare.dispose();
   }

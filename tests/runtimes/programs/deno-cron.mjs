@@ -1,0 +1,17 @@
+import process from "node:process";
+import { Redlock, runScheduled } from "redlatch";
+
+// Prints the minute and the result of each run of a job that is due each minute. The argument is JSON.
+const { driver, servers } = JSON.parse(process.argv[2]);
+const { connect } = await import(`./drivers/${driver}.mjs`);
+const connections = await Promise.all(servers.map((server) => connect(server)));
+const redlock = new Redlock(
+  connections.map(({ node }) => node),
+  { nodeTimeoutMs: 5_000 },
+);
+
+globalThis.Deno.cron("cleanup", "* * * * *", async () => {
+  const run = String(Math.round(Date.now() / 60_000));
+  const result = await runScheduled(redlock, "cleanup", run, () => {});
+  console.log(run, result.ran ? "ran" : result.reason);
+});

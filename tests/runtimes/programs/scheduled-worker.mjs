@@ -1,0 +1,24 @@
+import { connect } from "driver";
+import { Redlock, runScheduled } from "redlatch";
+
+let servers;
+const results = [];
+
+/** A Worker with a cron trigger. A request names the servers, and gets the results so far. */
+export default {
+  async fetch(request) {
+    servers = await request.json();
+    return Response.json({ results });
+  },
+
+  async scheduled(controller, _, context) {
+    const connections = await Promise.all(servers.map((server) => connect(server)));
+    const redlock = new Redlock(
+      connections.map(({ node }) => node),
+      { nodeTimeoutMs: 5_000, waitUntil: (promise) => context.waitUntil(promise) },
+    );
+    const run = new Date(controller.scheduledTime);
+    const result = await runScheduled(redlock, "cleanup", run, () => run.toISOString());
+    results.push(result.ran ? result.value : result.reason);
+  },
+};
