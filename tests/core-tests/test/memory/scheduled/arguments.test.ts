@@ -12,7 +12,11 @@ it.each<[unknown[], ErrorConstructor, string]>([
   [["job", "", work], TypeError, 'got "": pass the time on the schedule'],
   [["job", new Date(NaN), work], TypeError, "got an invalid Date: pass the time on the schedule"],
   [["job", { ttlMs: 100 }, work], TypeError, "run must be a Date or a non-empty string"],
-  [["job", DUE_MS, work], TypeError, `got ${DUE_MS}: pass new Date(ms) or String(id)`],
+  [
+    ["job", DUE_MS, work],
+    TypeError,
+    "not the current time. For a number, pass new Date(ms) or String(id)",
+  ],
   [["job", work], TypeError, "runScheduled(redlock, name, run, options, work)"],
   [["job", "1", Promise.resolve()], TypeError, "work must be a function"],
   [["", "1", work], TypeError, "name must be a non-empty string"],
