@@ -4,7 +4,7 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
-pnpmfileChecksum: sha256-fUqs3LmQZ5PrZ48dU52VW3j2lgDXzZXbJasXhW9EI88=
+pnpmfileChecksum: sha256-t2BpwVCX38I9OGRHOLX8LHptmWb2LPhnHsTn4eSPFmI=
 
 importers:
 
@@ -327,6 +327,31 @@ importers:
       iovalkey:
         specifier: 0.4.0
         version: 0.4.0
+
+  packages/nestjs:
+    dependencies:
+      '@redlatch/core':
+        specifier: workspace:^
+        version: link:../core
+    devDependencies:
+      '@nestjs/common':
+        specifier: ^11.2.0
+        version: 11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/core':
+        specifier: ^11.2.0
+        version: 11.2.10(@nestjs/common@11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/microservices@11.2.12)(@nestjs/platform-express@11.2.14)(reflect-metadata@0.2.2)(rxjs@7.8.2)
+      '@nestjs/schedule':
+        specifier: ^6.1.3
+        version: 6.1.3(@nestjs/common@11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@11.2.10)
+      '@size-limit/preset-small-lib':
+        specifier: 12.1.0
+        version: 12.1.0(size-limit@12.1.0(jiti@2.7.0))
+      reflect-metadata:
+        specifier: ^0.2.2
+        version: 0.2.2
+      rxjs:
+        specifier: ^7.8.2
+        version: 7.8.2
 
   packages/opentelemetry:
     dependencies:
@@ -741,12 +766,24 @@ importers:
       '@redlatch/ioredis':
         specifier: workspace:^
         version: link:../../packages/ioredis
+      '@redlatch/nestjs':
+        specifier: workspace:^
+        version: link:../../packages/nestjs
+      '@redlatch/redis':
+        specifier: workspace:^
+        version: link:../../packages/redis
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../test-servers
+      '@redlatch/testing':
+        specifier: workspace:^
+        version: link:../../packages/testing
       ioredis:
         specifier: ^6.2.0
         version: 6.2.0
+      redis:
+        specifier: ^6.4.0
+        version: 6.4.0(@opentelemetry/api@1.9.1)
       reflect-metadata:
         specifier: ^0.2.2
         version: 0.2.2

@@ -10,7 +10,8 @@ import { run } from "../src/run.ts";
 /** A user's project with all published packages. */
 const project = mkdtempSync(join(tmpdir(), "redlatch-values-"));
 const folders = published.map((folder) => join(repository, folder));
-const entries = folders.flatMap(listEntries);
+/** The root of this checkout has no NestJS. packaging/nestjs-projects.test.ts loads those modules of `redlatch`. */
+const entries = folders.flatMap(listEntries).filter((name) => !name.startsWith("redlatch/nestjs"));
 
 beforeAll(() => {
   mkdirSync(join(project, "node_modules/@redlatch"), { recursive: true });

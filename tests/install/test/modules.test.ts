@@ -19,8 +19,9 @@ import { findTypeErrors } from "../src/type-check.ts";
 /** A user's project, outside this checkout. */
 const project = mkdtempSync(join(tmpdir(), "redlatch-modules-"));
 const manifest = readJson(repository, "package.json");
+/** The types of the NestJS modules need NestJS. packaging/nestjs-projects.test.ts compiles with them. */
 const modules = Object.keys(manifest.exports)
-  .filter((path) => path !== "./package.json")
+  .filter((path) => path !== "./package.json" && !path.startsWith("./nestjs"))
   .map((path) => join("redlatch", path));
 
 beforeAll(() => {

@@ -1,0 +1,66 @@
+import type { Cron, CronOptions } from "@nestjs/schedule";
+import type { UsingOptions } from "@redlatch/core";
+import { injectRedlock, readRedlock } from "../inject-redlock.ts";
+import { wrapMethod } from "../wrap-method.ts";
+import { isInsideJob, runAsJob } from "./job-context.ts";
+import { checkJobNamesAtStartUp } from "./job-names.ts";
+import { addTick } from "./tick.ts";
+
+/** The options of `@Cron`, with a required `name`, and those of `runScheduled` as `lock`. */
+export type LockedCronOptions = CronOptions & {
+  /** Names the job and its lock. Each job needs its own name. */
+  readonly name: string;
+  /** The options of `runScheduled`, such as `maxHoldMs` for a job that can take over an hour. */
+  readonly lock?: UsingOptions | undefined;
+};
+
+/**
+ * Takes the place of `@Cron`, and gives each run to one instance of the application, as `runScheduled` does. In the
+ * method, `currentLease()` returns the lease. If an earlier run still holds the lock, the run is skipped with a warning.
+ *
+ * If you call the method yourself, it waits for the job's lock as a `@Locked` method does, and returns a promise.
+ *
+ * @param schedule - A cron expression or a date, as for `@Cron`.
+ * @throws TypeError if `name` is missing.
+ * @throws Error at start-up if another cron job has the same name.
+ * @example
+ * ```ts
+ * import { LockedCron } from "@redlatch/nestjs/schedule";
+ *
+ * export class CleanupService {
+ *   @LockedCron("0 * * * *", { name: "cleanup" })
+ *   async run(): Promise<void> {
+ *     console.log("Only one instance prints this each hour.");
+ *   }
+ * }
+ * ```
+ */
+export function LockedCron(
+  schedule: Parameters<typeof Cron>[0],
+  options: LockedCronOptions,
+): <Method extends () => unknown>(
+  prototype: object,
+  key: string | symbol,
+  descriptor: TypedPropertyDescriptor<Method>,
+) => void {
+  if (typeof options?.name !== "string" || options.name === "") {
+    throw new TypeError(
+      '@LockedCron has no name for its lock: pass one, as in @LockedCron(schedule, { name: "cleanup" })',
+    );
+  }
+  const { lock = {}, ...cron } = options;
+  // In `lock`, this option says how long a scheduled run stays taken. It does not apply to the job's lock.
+  const directOptions = { ...lock, minHoldMs: 0 };
+
+  return (prototype, key, descriptor) => {
+    wrapMethod(descriptor, async (object, _args, callMethod) => {
+      if (isInsideJob(object, key)) return callMethod();
+      return readRedlock(object, prototype, key).using(cron.name, directOptions, (lease) =>
+        runAsJob(object, key, lease, callMethod),
+      );
+    });
+    injectRedlock(prototype);
+    addTick(prototype, key, { schedule, cron, lock });
+    checkJobNamesAtStartUp(prototype);
+  };
+}

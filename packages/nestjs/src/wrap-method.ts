@@ -1,0 +1,20 @@
+/** Stands in for a method. `callMethod` calls the original with the same `this` and arguments. */
+type Wrapper = (object: unknown, args: unknown[], callMethod: () => unknown) => Promise<unknown>;
+
+/** Replaces a method in such a way that Nest's decorators can stand above or below ours. */
+export function wrapMethod(descriptor: PropertyDescriptor | undefined, wrapper: Wrapper): void {
+  if (typeof descriptor?.value !== "function") {
+    throw new TypeError(
+      "@Locked and @LockedCron cannot decorate a property or a class: put them on an async method",
+    );
+  }
+  const method = descriptor.value;
+  // A Proxy keeps the method's name and length.
+  descriptor.value = new Proxy(method, {
+    apply: (_method, object, args) => wrapper(object, args, () => method.apply(object, args)),
+  });
+  // The decorators below ours have stored their metadata on the original.
+  for (const key of Reflect.getOwnMetadataKeys(method)) {
+    Reflect.defineMetadata(key, Reflect.getOwnMetadata(key, method), descriptor.value);
+  }
+}
