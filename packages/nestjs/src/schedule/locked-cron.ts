@@ -16,7 +16,8 @@ export type LockedCronOptions = CronOptions & {
 
 /**
  * Takes the place of `@Cron`, and gives each run to one instance of the application, as `runScheduled` does. In the
- * method, `currentLease()` returns the lease. If an earlier run still holds the lock, the run is skipped with a warning.
+ * method, `currentLease()` returns the lease. If an earlier run still holds the lock, the run is skipped with a
+ * warning.
  *
  * If you call the method yourself, it waits for the job's lock as a `@Locked` method does, and returns a promise.
  *
