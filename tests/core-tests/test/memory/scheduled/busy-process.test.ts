@@ -73,3 +73,15 @@ it("work that throws the error of a used-up lock does not run again", async () =
   await expect(deployment.run(failing)).rejects.toBe(error);
   expect(work).toHaveBeenCalledOnce();
 });
+
+it("work that has begun keeps its lock if another job blocks the process for 15 s", async () => {
+  for (let beginMs = 0; beginMs < 20_000; beginMs += 1_990) {
+    const deployment = new Deployment(1);
+    const running = runScheduled(deployment.redlock(), "job", "1", async ({ signal }) => {
+      deployment.clock.after(beginMs, () => deployment.clock.freeze(15_000));
+      await deployment.sleep(90_000);
+      return signal.aborted;
+    });
+    expect(await deployment.run(running)).toEqual({ ran: true, value: false });
+  }
+});
