@@ -14,8 +14,8 @@ async function tryLayout(layout) {
 
   const unchecked = await start(library, layout, { hidesProcessor: true });
   const jobsWithoutCheck = await unchecked.closeWithBacklog();
-  const cured = await start(library, followAdvice(layout, app.message));
-  return { refusal: app.message, jobsWithoutCheck, jobs: await cured.closeWithBacklog() };
+  const fixed = await start(library, followAdvice(layout, app.message));
+  return { refusal: app.message, jobsWithoutCheck, jobs: await fixed.closeWithBacklog() };
 }
 
 const results = [];

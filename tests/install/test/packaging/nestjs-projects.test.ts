@@ -32,7 +32,7 @@ interface Setup {
 }
 
 const SETUPS: readonly Setup[] = [
-  { nest: 10, schedule: 4, type: "cjs", manager: "pnpm", platform: "Fastify", client: "ioredis" },
+  { nest: 10, schedule: 6, type: "cjs", manager: "pnpm", platform: "Fastify", client: "ioredis" },
   { nest: 11, schedule: 6, type: "cjs", manager: "npm", platform: "Express", client: "redis" },
   { nest: 12, schedule: 12, type: "cjs", manager: "pnpm", platform: "Express", client: "ioredis" },
   { nest: 12, schedule: 12, type: "esm", manager: "pnpm", platform: "Fastify", client: "redis" },
@@ -46,6 +46,8 @@ const chooseNode = ({ nest }: Setup): string => (nest >= 12 ? node(24) : thisNod
 
 const toEnvironment = (setup: Setup) => ({
   PATH: dirname(chooseNode(setup)) + delimiter + process.env["PATH"],
+  // The project's tests must create no client, and could not with this URL.
+  REDIS_URL: "redis://[",
 });
 
 async function createNestProject(setup: Setup): Promise<string> {

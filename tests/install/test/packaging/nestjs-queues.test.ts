@@ -58,7 +58,7 @@ describe.each(VERSIONS)(
     });
 
     it.each(libraries)(
-      "with %s, exactly the imports that would fail jobs are refused, and the error's advice cures them",
+      "with %s, exactly the imports that would fail jobs are refused, and the error's advice fixes them",
       async (library) => {
         const env = { REDIS_URL: server().url };
         const results: Result[] = JSON.parse(
