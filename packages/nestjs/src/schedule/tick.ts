@@ -24,13 +24,15 @@ const REGISTRY: unique symbol = Symbol(
  */
 export function addTick(prototype: object, key: string | symbol, job: Job): void {
   const { name } = job.cron;
+  // Only a direct call waits for the job's lock. `runScheduled` would warn that it ignores this option.
+  const options = { ...job.lock, waitMs: undefined };
 
   async function tick(this: { [REGISTRY]: SchedulerRegistry }): Promise<void> {
     const redlock = readRedlock(this, prototype, key);
     // A run that is due at start-up can begin just before Nest registers the job.
     await Promise.resolve();
     const run = identifyRun(this[REGISTRY].getCronJob(name));
-    const result = await runScheduled(redlock, name, run, job.lock, (lease) =>
+    const result = await runScheduled(redlock, name, run, options, (lease) =>
       runAsJob(this, key, lease, () => Reflect.get(this, key).call(this)),
     );
     if (!result.ran && result.reason === "overlap") {
