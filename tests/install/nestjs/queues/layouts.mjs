@@ -53,7 +53,7 @@ const listModules = (module) => [
 ];
 
 const PLACE =
-  /put RedlockModule (first|last), directly in the imports of (?:the @Module\(\) decorator of (\w+)|the dynamic module \{ module: (\w+), imports \}), and import it nowhere else$/;
+  /put RedlockModule (first|last), directly in the imports of (?:the @Module\(\) decorator of (\w+)|the dynamic module \{ module: (\w+), imports \}), and import it nowhere else/;
 const PROCESSORS = /move the @Processor classes of (\w+) into a module that it imports/;
 
 /** Returns the layout of a user who has done exactly what the error says. */
