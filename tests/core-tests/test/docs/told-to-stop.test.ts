@@ -6,7 +6,7 @@ import { runBlock } from "./run-block.ts";
 type Ask = (signal: AbortSignal) => Promise<string>;
 
 const { summarize } = await runBlock<{ summarize(redlock: Redlock, ask: Ask): Promise<string> }>(
-  "docs/reference/api.md",
+  "docs/reference/limits.md",
   "summary.ts",
 );
 
