@@ -60,7 +60,7 @@ it("the example of `tryUsing` builds the report only while its lock is free", as
   const ask = () => clock.runUntil(report(redlock, async () => "built"));
   expect(await ask()).toBe("built");
   await clock.runUntil(other.acquire("report:daily"));
-  expect(await ask()).toBe("somebody else is building it");
+  expect(await ask()).toBe("the report is already being built");
 });
 
 it("the example of `acquire` holds its lock beyond the TTL, until it is released", async () => {
