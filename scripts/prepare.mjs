@@ -2,8 +2,8 @@ import { existsSync } from "node:fs";
 import { isRedlatchStale } from "./build-state.mjs";
 import { inRepository } from "./repository.mjs";
 
-// Builds the package `redlatch`, unless its build is current. This is also the script `build`. npm and yarn run it
-// after an installation in this folder, before packing, and for users who install from git.
+// Builds the package `redlatch`, unless its build is current. npm and yarn run this script after an installation in
+// this folder, before packing, and for users who install from git.
 
 /** `pnpm install` installs the whole workspace, and builds nothing. */
 const isForWorkspace =

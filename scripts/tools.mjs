@@ -10,6 +10,11 @@ export function refuseWindows() {
   }
 }
 
+/** Returns whether turbo has started this script. */
+export function isTurboTask() {
+  return process.env.TURBO_HASH !== undefined;
+}
+
 /**
  * Returns the environment for the following commands. The pinned pnpm comes first on PATH, because turbo calls it by
  * name.

@@ -1,0 +1,23 @@
+import { existsSync } from "node:fs";
+import { Failure, main, run } from "./command.mjs";
+import { inRepository, root } from "./repository.mjs";
+import { isTurboTask } from "./tools.mjs";
+
+// The root is both the workspace and the package `redlatch`. `pnpm build` builds the workspace, and passes its arguments
+// to turbo. npm and turbo run this script to build only the package.
+
+function buildWorkspace() {
+  // `npm test` and `npm run demo` install only a part of the workspace, without the apps.
+  if (!existsSync(inRepository("apps/site/node_modules"))) {
+    throw new Failure("The workspace is not fully installed. Run `pnpm install` first.");
+  }
+  const quiet = ["--output-logs=errors-only", "--no-update-notifier"];
+  const turbo = inRepository("node_modules/turbo/bin/turbo");
+  const args = [turbo, "run", "build", ...quiet, ...process.argv.slice(2)];
+  return run(process.execPath, args, { cwd: root });
+}
+
+const isPnpm = process.env.npm_config_user_agent?.startsWith("pnpm");
+
+if (isPnpm && !isTurboTask()) await main(buildWorkspace);
+else await import("./prepare.mjs");
