@@ -1,17 +1,52 @@
-import { output } from "./command.mjs";
+import { relative } from "node:path";
+import { Failure, output } from "./command.mjs";
+import { root } from "./repository.mjs";
+import { IN_VIRTUAL_TIME, isInside } from "./test-needs.mjs";
 
-// Which tests the arguments of `npm test` choose.
+// Which tests the arguments of `npm test` choose, and which belong to a package.
+
+/** The tests that are kept outside their package. ARCHITECTURE.md says why. */
+const TESTED_ELSEWHERE = {
+  "packages/core/": IN_VIRTUAL_TIME,
+  "packages/nestjs/": ["tests/nestjs/"],
+};
 
 /** Whether these arguments for vitest name projects or files. Those are looked for in all tiers. */
 export async function namesFiles(args) {
-  // vitest may not be installed yet when this module is loaded.
-  const { parseCLI } = await import("vitest/node");
-  const { filter, options } = parseCLI(["vitest", "run", ...args]);
+  const { filter, options } = await parseArguments(args);
   return filter.length > 0 || options.project !== undefined;
 }
 
-/** Lists the files that these arguments choose from a tier, as `{ file, projectName }`. */
+/** Lists the files that these arguments choose from a tier, as paths from the root. */
 export function listFiles(tier, args, { cwd, env }) {
   const list = ["exec", "vitest", "list", "--filesOnly", ...args, "--json"];
-  return JSON.parse(output("pnpm", list, { cwd, env: { ...env, REDLATCH_TIER: tier } }));
+  const listed = output("pnpm", list, { cwd, env: { ...env, REDLATCH_TIER: tier } });
+  return JSON.parse(listed).map(({ file }) => relative(root, file));
+}
+
+/** Lists the folders with the tests of the package in `packageFolder`, as paths from the root. */
+export function listTestFolders(packageFolder) {
+  const folder = `${relative(root, packageFolder)}/`;
+  return [folder, ...(TESTED_ELSEWHERE[folder] ?? [])];
+}
+
+/**
+ * Returns arguments for vitest that choose only tests in these folders. Vitest runs a file that matches any filter, so
+ * the user's filters cannot stand beside the folders. They are replaced with the files that match both.
+ */
+export async function limitToFolders(folders, args, settings) {
+  const { filter } = await parseArguments(args);
+  if (filter.length === 0) return [...folders, ...args];
+  const files = listFiles("all", filter, settings).filter((file) => isInside(file, folders));
+  if (files.length === 0) {
+    throw new Failure(`No test in ${folders.join(" or ")} matches "${filter.join(" ")}".`);
+  }
+  const positions = filter.map((name) => args.indexOf(name));
+  return [...files, ...args.filter((_, position) => !positions.includes(position))];
+}
+
+async function parseArguments(args) {
+  // vitest may not be installed yet when this module is loaded.
+  const { parseCLI } = await import("vitest/node");
+  return parseCLI(["vitest", "run", ...args]);
 }

@@ -6,6 +6,7 @@ const FIRST = ["packages/redis-semaphore/test/scenarios.test.ts"];
 
 /** The files that keep a core busy for a long time, longest first. Most others wait for servers much of the time. */
 const BUSY = [
+  "tests/install/test/packaging/workspace-commands.test.ts",
   "tests/core-tests/test/mutations/mutations.test.ts",
   "tests/install/test/packaging/nestjs-projects.test.ts",
   "tests/install/test/install.test.ts",
