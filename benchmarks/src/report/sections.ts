@@ -37,7 +37,7 @@ const listScenarios = (page: string): string[] =>
     (name) => name !== USUAL_RUN,
   );
 
-function readSection(page: string, name: string): string {
+export function readSection(page: string, name: string): string {
   return page.slice(...findSection(page, name)).trim();
 }
 

@@ -22,6 +22,24 @@ it("the README's first program prints its line and ends, with the packed package
   expect(printed).toEqual({ stdout: FIRST_LOCK, stderr: "" });
 });
 
+it.each([
+  ["short", "1_000", "LeaseLostError"],
+  ["long", "100_000", "AbortError"],
+])(
+  "the README's first program fails if it loses its lock during %s work",
+  async (_, workMs, error) => {
+    const cwd = await installWith("ioredis");
+    const program = readProgram("README.md", "lock.mjs").replace(
+      "await sleep(1_000",
+      `await redis.del("lock:report:daily"); await sleep(${workMs}`,
+    );
+    writeFileSync(join(cwd, "lost.mjs"), program);
+    await expect(
+      run(cwd, process.execPath, ["lost.mjs"], { REDIS_URL: server().url }),
+    ).rejects.toThrow(error);
+  },
+);
+
 const projectsByClient = new Map<string, string>();
 
 /** Runs the manual's command with a client, or none. The packed file saves the build that install.test.ts covers. */
