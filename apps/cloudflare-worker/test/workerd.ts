@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
+import { type BuildOptions, build } from "esbuild";
 import { Miniflare } from "miniflare";
 
 const COMPATIBILITY = {
@@ -97,10 +97,18 @@ export const worker = (contents: string) => ({
   modules: [{ type: "ESModule" as const, path: "worker.mjs", contents }],
 });
 
+const WORKERS = fileURLToPath(new URL("workers/", import.meta.url));
+
+export const bundle = (file: string): Promise<string> =>
+  bundleInput({ entryPoints: [WORKERS + file] });
+
+export const bundleText = (contents: string): Promise<string> =>
+  bundleInput({ stdin: { contents, resolveDir: WORKERS } });
+
 /** Bundles as wrangler does: with the packages as they are built. */
-export async function bundle(file: string): Promise<string> {
+async function bundleInput(input: Pick<BuildOptions, "entryPoints" | "stdin">): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [fileURLToPath(new URL(`workers/${file}`, import.meta.url))],
+    ...input,
     bundle: true,
     write: false,
     format: "esm",

@@ -4,7 +4,7 @@ import { freePort, restServer } from "@redlatch/test-servers";
 import { expect, inject, it } from "vitest";
 import { Target } from "../../../../apps/cloudflare-worker/test/target.ts";
 import { Endpoint } from "../../../../apps/node-cron/test/endpoint.ts";
-import { readBlocks } from "../../src/documents.ts";
+import { readBlocks, readDocument, readProgram } from "../../src/documents.ts";
 import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
 import { run, runLines, startCommand } from "../../src/run.ts";
@@ -26,6 +26,16 @@ async function copyExample(name: string): Promise<{ project: string; start: stri
     .replaceAll("/path/to/redlatch", '"$CLONE"');
   await runLines(project, lines, { CLONE: repository });
   return { project, start: start!.trim() };
+}
+
+function startWrangler(project: string, command: string, port: number): Disposable {
+  return startCommand(project, `${command} --ip 127.0.0.1 --port ${port} --inspector-port 0`, {
+    // Without these, wrangler contacts Cloudflare and looks for updates.
+    WRANGLER_SEND_METRICS: "false",
+    CLOUDFLARE_CF_FETCH_ENABLED: "false",
+    WRANGLER_HIDE_BANNER: "true",
+    XDG_CONFIG_HOME: createFolder(),
+  });
 }
 
 it("the scheduled job calls its URL outside the repository", async () => {
@@ -50,17 +60,7 @@ it("the Worker forwards a webhook once outside the repository", async () => {
   ];
   writeFileSync(join(project, ".dev.vars"), variables.join("\n"));
   const port = await freePort();
-  using _worker = startCommand(
-    project,
-    `${start} --ip 127.0.0.1 --port ${port} --inspector-port 0`,
-    {
-      // Without these, wrangler contacts Cloudflare and looks for updates.
-      WRANGLER_SEND_METRICS: "false",
-      CLOUDFLARE_CF_FETCH_ENABLED: "false",
-      WRANGLER_HIDE_BANNER: "true",
-      XDG_CONFIG_HOME: createFolder(),
-    },
-  );
+  using _worker = startWrangler(project, start, port);
 
   const deliver = async () => {
     const request = { method: "POST", headers: { "webhook-id": "order-1" } };
@@ -68,6 +68,25 @@ it("the Worker forwards a webhook once outside the repository", async () => {
   };
   await expect.poll(deliver, { timeout: 120_000 }).toEqual({ outcome: "duplicate" });
   expect(target.processed).toEqual(["order-1"]);
+});
+
+it("the manual's first Worker runs in a new project, with the printed command", async () => {
+  const page = "docs/serverless/README.md";
+  const project = createFolder();
+  await runLines(project, `npm init --yes\nnpm install ${archive} @upstash/redis wrangler`);
+  writeFileSync(join(project, "worker.js"), readProgram(page, "worker.js"));
+  await using database = await restServer(server());
+  const variables = [
+    `UPSTASH_REDIS_REST_URL=${database.url}`,
+    `UPSTASH_REDIS_REST_TOKEN=${database.token}`,
+  ];
+  writeFileSync(join(project, ".dev.vars"), variables.join("\n"));
+  const [start] = /npx wrangler dev[^`]*/.exec(readDocument(page))!;
+  const port = await freePort();
+  using _worker = startWrangler(project, start, port);
+
+  const request = async () => (await fetch(`http://127.0.0.1:${port}/`)).json();
+  await expect.poll(request, { timeout: 120_000 }).toBe("the report");
 });
 
 it("the service for Deno reserves seats outside the repository", async () => {
