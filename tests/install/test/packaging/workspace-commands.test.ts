@@ -122,7 +122,7 @@ it("`pnpm typecheck` passes without a build, and finds faults in packages and ap
 });
 
 it("`pnpm build` builds all packages and apps", async () => {
-  await shell("rm -rf dist */*/dist && pnpm build");
+  await shell("rm -rf dist apps/*/dist packages/*/dist && pnpm build");
   const folders = [...published, "apps/node-cron", "apps/site"];
   expect(folders.filter((folder) => !existsSync(join(clone, folder, "dist")))).toEqual([]);
 });
