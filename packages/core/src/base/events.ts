@@ -121,7 +121,7 @@ export class Events<All = RedlockEvents> {
     if (!this.#names.includes(name as string) && !this.#listeners.has(name)) {
       const similar = findSimilarName(String(name), this.#names);
       const hint = similar ? `did you mean "${similar}"?` : `there are ${this.#names.join(", ")}`;
-      console.warn(`redlatch: there is no event "${String(name)}": ${hint}`);
+      console.warn(`[redlatch] there is no event "${String(name)}": ${hint}`);
     }
     const listeners = this.#listeners.get(name) ?? new Set();
     this.#listeners.set(name, listeners);

@@ -235,7 +235,7 @@ describe("a listener for an event that does not exist", () => {
     "a listener for the unknown event %s causes one warning, which suggests %s",
     (name, nearest) => {
       expect(listen(name, 3)).toEqual([
-        `redlatch: there is no event "${name}": did you mean "${nearest}"?`,
+        `[redlatch] there is no event "${name}": did you mean "${nearest}"?`,
       ]);
     },
   );
