@@ -1,4 +1,5 @@
 import type { Lease } from "@redlatch/core";
+import { MOST_PERMITS } from "@redlatch/core/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { describeHolders } from "../acquisition/describe-holders.ts";
 import { reportProgress } from "../acquisition/report-progress.ts";
@@ -8,7 +9,6 @@ import { integer } from "../arguments/integer.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
-import { MOST_PERMITS } from "../key-names.ts";
 import { trackDeadline } from "../supervision/deadline.ts";
 import { findExtensionFailure } from "../supervision/extension-failure.ts";
 import {

@@ -5,7 +5,7 @@ import {
   READERS_PREFIX,
   TERM_PREFIX,
   WAITING_PREFIX,
-} from "../key-names.ts";
+} from "@redlatch/core/internal";
 import type { LockSettings } from "./lock-settings.ts";
 
 /** What an ACL user may need permissions for. */

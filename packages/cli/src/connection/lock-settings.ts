@@ -1,8 +1,8 @@
 import type { RestartGuard } from "@redlatch/core";
+import { DEFAULT_KEY_PREFIX } from "@redlatch/core/internal";
 import { parseDuration } from "../arguments/duration.ts";
 import { unquote } from "../arguments/unquote.ts";
 import { UsageError } from "../errors/usage-error.ts";
-import { DEFAULT_KEY_PREFIX } from "../key-names.ts";
 import type { Environment } from "../terminal/terminal.ts";
 
 /** The settings that all clients of a lock have to share. */

@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RedisNode, Redlock } from "@redlatch/core";
-import { DEFAULT_KEY_PREFIX, FENCE_PREFIX } from "../key-names.ts";
+import { DEFAULT_KEY_PREFIX, FENCE_PREFIX } from "@redlatch/core/internal";
 import { tellOfFailures } from "./nodes/failures.ts";
 import { heal, letHappen, planFaults, quorumSize } from "./nodes/faults.ts";
 import type { NodeSet } from "./nodes/node-set.ts";

@@ -1,8 +1,7 @@
 import { type RedisNode, Redlock } from "@redlatch/core";
-import { markNotSent } from "@redlatch/core/internal";
+import { markNotSent, NODE_LIST_PREFIX } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import { reasonText } from "../errors/reason.ts";
-import { NODE_LIST_PREFIX } from "../key-names.ts";
 import type { Finding } from "./finding.ts";
 import type { Server } from "./server.ts";
 

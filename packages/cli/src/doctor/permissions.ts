@@ -1,9 +1,8 @@
 import { Redlock, type RedlockOptions } from "@redlatch/core";
-import { isForbidden } from "@redlatch/core/internal";
+import { FENCE_PREFIX, isForbidden, siblingKey } from "@redlatch/core/internal";
 import { formatDuration } from "../arguments/duration.ts";
 import { type Feature, listPermissions } from "../connection/acl.ts";
 import { reasonText } from "../errors/reason.ts";
-import { FENCE_PREFIX, siblingKey } from "../key-names.ts";
 import { error, note, type Problem, warning } from "./finding.ts";
 import type { Server } from "./server.ts";
 

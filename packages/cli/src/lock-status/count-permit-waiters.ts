@@ -1,7 +1,7 @@
 import { type Command, type RedisNode, Semaphore } from "@redlatch/core";
+import { lineKey, MOST_PERMITS, permitBase, permitLine } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
-import { lineKey, MOST_PERMITS, permitBase, permitLine } from "../key-names.ts";
 import { FIND_LINE_SIZES } from "../lua/scripts.generated.ts";
 
 const TIME_LIMIT_MS = 1_000;

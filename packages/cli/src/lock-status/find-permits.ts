@@ -1,8 +1,7 @@
 import { type Command, type Inspection, type RedisNode, Semaphore } from "@redlatch/core";
-import { isCommandForbidden } from "@redlatch/core/internal";
+import { isCommandForbidden, MOST_PERMITS, permitBase, permitName } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
-import { MOST_PERMITS, permitBase, permitName } from "../key-names.ts";
 import { FIND_LAST_PERMIT } from "../lua/scripts.generated.ts";
 
 const TIME_LIMIT_MS = 1_000;

@@ -1,4 +1,4 @@
-import { MOST_PERMITS, parsePermitName } from "../key-names.ts";
+import { MOST_PERMITS, parsePermitName } from "@redlatch/core/internal";
 import { findPermits } from "./find-permits.ts";
 
 /** How often all permits are searched. */

@@ -1,8 +1,8 @@
 import { type Inspection, ReadWriteLock, type Redlock } from "@redlatch/core";
+import { isAuxiliaryKey, parsePermitName } from "@redlatch/core/internal";
 import type { Connection } from "../connection/connect.ts";
 import { NoAnswerError } from "../connection/in-time.ts";
 import { reasonText } from "../errors/reason.ts";
-import { isAuxiliaryKey, parsePermitName } from "../key-names.ts";
 import { compilePattern } from "./compile-pattern.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
 import { READERS_TOKEN } from "./read-status.ts";

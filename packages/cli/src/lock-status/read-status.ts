@@ -5,9 +5,9 @@ import {
   ReadWriteLock,
   type RedisNode,
 } from "@redlatch/core";
+import { FENCE_PREFIX, parsePermitName, siblingKey } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
-import { FENCE_PREFIX, parsePermitName, siblingKey } from "../key-names.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
 import { findPermits } from "./find-permits.ts";
 

@@ -1,4 +1,4 @@
-import { startTimer } from "../../../core/src/runtime/clock.ts";
+import { startTimer } from "@redlatch/core/internal";
 
 /** Calls back after `ms`, without keeping the process alive. Returns a function that cancels the call. */
 export function after(ms: number, callback: () => void): () => void {
