@@ -190,55 +190,76 @@ it("a lease whose deadline passes is lost in spite of unread replies if a key ma
 
 it("a lease whose deadline passes is lost in spite of unread replies if a late acquisition set a key again", async () => {
   const setup = orderedSetup();
-  const acquiring = setup.redlock({ ...TTL, autoExtend: true }).acquire("a");
-  const { readAll } = await loseMajorityForAWhile(setup);
-  const lease = await acquiring;
-  readAll();
-  await setup.clock.advance(0);
+  const network = delayThirdNode(setup);
+  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  await loseMajority(setup);
+  network.deliverAll();
+  await setup.clock.settle();
+  expect(lease.isHeld()).toBe(false);
+  await setup.clock.advance(10_000);
+});
+
+it("a lease whose key a late acquisition set again is lost even if it sends another extension before it reads the replies", async () => {
+  const setup = orderedSetup();
+  const network = delayThirdNode(setup);
+  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  await loseMajority(setup);
+  network.deliverFirst();
+  await new Promise<void>((resolve) => afterMicrotasks(20, resolve));
+  expect(setup.values()).toEqual(["t1", null, "t1"]);
+  compute(setup, 0);
+  expect(setup.sent("extend")).toHaveLength(6);
+  network.deliverAll();
+  await setup.clock.settle();
   expect(lease.isHeld()).toBe(false);
   await setup.clock.advance(10_000);
 });
 
 it("a lease with unread replies at its deadline is lost if a key may have been set again and the work of `using` ends just then", async () => {
   const setup = orderedSetup();
+  const network = delayThirdNode(setup);
   let finish = (): void => {};
   const work = new Promise<void>((resolve) => {
     finish = resolve;
   });
   const using = setup.redlock({ ...TTL, onLost: "throw" }).using("a", () => work);
-  const { readAll } = await loseMajorityForAWhile(setup);
-  finish();
   await setup.clock.settle();
-  readAll();
+  await loseMajority(setup);
+  finish();
+  await new Promise<void>((resolve) => afterMicrotasks(20, resolve));
+  expect(setup.sent("release")).toHaveLength(3);
+  network.deliverAll();
   expect(await setup.failure(using)).toMatchObject({ code: "LEASE_LOST" });
   await setup.clock.advance(10_000);
 });
 
-/**
- * The first node's extension is in time, the second one's is lost, and all that is sent to the third one arrives late:
- * after another client may have had the lock.
- */
-async function loseMajorityForAWhile(setup: TestSetup): Promise<{ readAll(): void }> {
+/** Holds back the commands for the third node, in their order. Call it before the acquisition, which is sent immediately. */
+function delayThirdNode(setup: TestSetup): { deliverFirst(): void; deliverAll(): void } {
   const underWay: (() => void)[] = [];
-  const sockets = unread();
-  setup.node(0).fault = only("extend", sockets.fault);
-  setup.node(1).fault = only("extend", lost);
   setup.node(2).fault = async (_, execute) => {
     await new Promise<void>((resolve) => underWay.push(resolve));
     return execute();
   };
-  await setup.clock.settle();
-  compute(setup, 1_100);
-  await setup.clock.settle();
-  compute(setup, 1_100);
-  expect(setup.values()).toEqual(["t1", null, null]);
   return {
-    readAll() {
+    deliverFirst: () => underWay.shift()?.(),
+    deliverAll() {
       setup.node(2).fault = undefined;
       for (const arrive of underWay) arrive();
-      sockets.read();
     },
   };
+}
+
+/**
+ * An extension reaches only the first node, and then the process computes past its deadline. Another client could now
+ * lock the other two nodes, and release them again.
+ */
+async function loseMajority(setup: TestSetup): Promise<void> {
+  expect(setup.values()).toEqual(["t1", "t1", null]);
+  setup.node(1).fault = only("extend", lost);
+  compute(setup, 1_100);
+  await setup.clock.settle();
+  setup.clock.freeze(1_100);
+  expect(setup.values()).toEqual(["t1", null, null]);
 }
 
 it("close finds a lease with unread replies at its deadline: aborts its signal, and waits for it", async () => {
