@@ -1,0 +1,36 @@
+name: mutations
+
+# Switches off one rule of the algorithm at a time, and fails unless the simulator finds a violation. For main, the
+# workflow packaging runs the same test.
+on:
+  pull_request:
+    paths:
+      - packages/core/**
+      - packages/testing/**
+      - tests/core-tests/test/mutations/**
+      - tests/core-tests/tools/mutations/**
+      - tests/core-tests/tools/simulation/**
+      - .github/workflows/mutations.yml
+
+permissions:
+  contents: read
+
+concurrency:
+  group: mutations-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  mutations:
+    name: pnpm mutations --no-baseline
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+          package-manager-cache: false
+      - uses: pnpm/action-setup@v5
+      - run: pnpm install --frozen-lockfile
+      # The unchanged core still has to pass each seed that finds a mutation. The workflow nightly tries other seeds.
+      - run: pnpm mutations --no-baseline
