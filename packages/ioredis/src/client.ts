@@ -38,11 +38,13 @@ export interface Endpoint extends Address {
 export interface Driver extends IoredisClient {
   readonly options: Endpoint & {
     readonly db?: number;
+    readonly keepAlive?: unknown;
     readonly keyPrefix?: string;
     readonly name?: string | null;
     readonly readOnly?: boolean;
-    readonly redisOptions?: { readonly password?: string };
+    readonly redisOptions?: { readonly password?: string; readonly keepAlive?: unknown };
     readonly protocol?: number;
+    readonly replyMapping?: string;
     readonly disableClientInfo?: boolean;
     readonly scaleReads?: unknown;
     readonly role?: string;
@@ -79,7 +81,7 @@ export interface Driver extends IoredisClient {
   };
   /**
    * Of a Cluster: its connection for subscriptions. Undocumented, so only socket.ts reads it. Without it that
-   * connection keeps the process alive until it closes.
+   * connection keeps the process alive until it closes, and has the default keep-alive of ioredis 5.
    */
   readonly subscriber?: { getInstance?(): Driver | null };
   /** Undocumented, so only supervise.ts reads it. Without it there is no warning about `select()`. */
@@ -102,6 +104,7 @@ export interface Driver extends IoredisClient {
 /** Methods of Node's sockets that other runtimes may lack. */
 export interface Socket {
   unref?(): void;
+  setKeepAlive?(isOn: boolean, delayMs: number): unknown;
   cork?(): void;
   uncork?(): void;
   on?(event: "error", listener: () => void): unknown;

@@ -3,7 +3,7 @@ import type { Command } from "@redlatch/core";
 import { markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
 import type { Driver } from "./client.ts";
-import { unrefSubscriber } from "./socket.ts";
+import { passKeepAliveToSubscriber, unrefSubscriber } from "./socket.ts";
 
 /** Sends commands through a Cluster, which follows redirections, or straight to one of its masters. */
 export function routeCluster(
@@ -25,6 +25,7 @@ export function routeCluster(
     async subscribe(channel) {
       await cluster.subscribe(channel).catch(reportLoss);
       unrefSubscriber(cluster);
+      passKeepAliveToSubscriber(cluster);
     },
   };
 }

@@ -1,4 +1,5 @@
 import type { Address, Driver, Endpoint } from "./client.ts";
+import { chooseKeepAlive } from "./keep-alive.ts";
 
 /**
  * Longer than a DNS lookup whose first name server is dead, which takes 5 seconds. With much more, processes would end
@@ -73,15 +74,22 @@ const WITHOUT_LOOKUP = {
 // These functions create a connection for locks. It does not connect yet, and never reconnects by itself.
 
 export function duplicateServer(client: Driver): Driver {
+  const keepAlive = chooseKeepAlive(client);
   // The ready check costs a round trip. Only Sentinel needs it, to tell a master from a replica.
-  return client.duplicate({ ...SETTINGS, enableReadyCheck: false, lazyConnect: true });
+  return client.duplicate({ ...SETTINGS, keepAlive, enableReadyCheck: false, lazyConnect: true });
 }
 
 /** @param sentinels - In the order in which they are asked for the master. */
 export function duplicateBehindSentinels(client: Driver, sentinels: readonly Address[]): Driver {
   // Without a timeout, the question to a hung Sentinel would keep its socket and the process alive for ever.
   const { sentinelCommandTimeout = CONNECT_TIMEOUT_MS } = client.options;
-  return client.duplicate({ ...SETTINGS, sentinels, sentinelCommandTimeout, lazyConnect: true });
+  return client.duplicate({
+    ...SETTINGS,
+    keepAlive: chooseKeepAlive(client),
+    sentinels,
+    sentinelCommandTimeout,
+    lazyConnect: true,
+  });
 }
 
 /** Asks the client's start-up nodes for the slots. */
@@ -111,6 +119,12 @@ function createClusterOptions(client: Driver, defaultLogin?: Endpoint): object {
   const { retryStrategy: _, enableOfflineQueue: __, ...settings } = SETTINGS;
   // With the prefix, a command that goes straight to a master has the same keys as one that goes through the Cluster.
   const { keyPrefix } = client.options;
-  const redisOptions = { ...defaultLogin, ...client.options.redisOptions, ...settings, keyPrefix };
+  const redisOptions = {
+    ...defaultLogin,
+    ...client.options.redisOptions,
+    ...settings,
+    keyPrefix,
+    keepAlive: chooseKeepAlive(client),
+  };
   return { ...CLUSTER_SETTINGS, redisOptions, lazyConnect: true };
 }

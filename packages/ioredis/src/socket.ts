@@ -63,6 +63,25 @@ export function unrefSubscriber({ subscriber }: Driver): void {
 const listSentinels = ({ connector }: Driver): Driver[] =>
   connector?.failoverDetector?.sentinels?.map(({ client }) => client) ?? [];
 
+/** ioredis does not pass `keepAlive` to the connections that listen to Sentinels, which are idle until a failover. */
+export function passKeepAliveToSentinels(driver: Driver): void {
+  driver.on("connect", () => {
+    for (const sentinel of listSentinels(driver)) passKeepAlive(sentinel, driver.options.keepAlive);
+  });
+}
+
+/** Nor does ioredis 5 pass it to a Cluster's connection for subscriptions. */
+export function passKeepAliveToSubscriber({ subscriber, options }: Driver): void {
+  passKeepAlive(subscriber?.getInstance?.(), options.redisOptions?.keepAlive);
+}
+
+/** Replaces the default of ioredis 5, for the current socket and for later ones. */
+function passKeepAlive(inner: Driver | null | undefined, keepAlive: unknown): void {
+  if (inner?.options.keepAlive !== 0 || typeof keepAlive !== "number") return;
+  Reflect.set(inner.options, "keepAlive", keepAlive);
+  inner.stream?.setKeepAlive?.(true, keepAlive);
+}
+
 const ignore = (): void => {};
 
 /**

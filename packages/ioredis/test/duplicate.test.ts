@@ -32,6 +32,13 @@ it("the connection for locks neither reconnects nor gives up on a command", () =
   });
 });
 
+it("the connections for locks get a keep-alive of 30 seconds in place of the default of ioredis 5", () => {
+  const probing = { keepAlive: 30_000 };
+  expect(readOptions(new FakeClient({ keepAlive: 0 }))).toMatchObject(probing);
+  expect(readOptions(new FakeClient({ keepAlive: 0, ...BEHIND_SENTINEL }))).toMatchObject(probing);
+  expect(readOptions(new FakeCluster())).toMatchObject({ redisOptions: probing });
+});
+
 it("the ready check stays on only behind Sentinel, where it tells a master from a replica", () => {
   const check = { enableReadyCheck: true };
   expect(readOptions(new FakeClient({ ...check, ...BEHIND_SENTINEL }))).toMatchObject(check);
