@@ -379,10 +379,26 @@ it("doctor warns of a server with replicas, says that minReplicas has a price, a
   ).toEqual([
     ["warning", expect.stringMatching(/minReplicas is 0.*two holders.*has a price/)],
     ["ok", expect.stringMatching(/no second holder, but .*held locks expire/)],
-    ["ok", undefined],
+    [
+      "warning",
+      expect.stringMatching(/two holders.*guard cannot stop an old master.*minReplicas to 1/),
+    ],
     ["warning", expect.stringMatching(/two holders.*has a price/)],
     ["error", expect.stringContaining("has 0 replicas, but minReplicas is 1")],
   ]);
+});
+
+it("with a restart guard, doctor --strict fails only for replicas that minReplicas does not cover", async () => {
+  const check = async (server: RealServer, ...args: string[]) => {
+    const guard = { REDLATCH_RESTART_GUARD: "30s" };
+    return (await doctor([server.url], ["--only", "persistence,failover", ...args], guard))
+      .exitCode;
+  };
+  expect(await check(lazy!, "--strict")).toBe(1);
+  expect(await check(lazy!)).toBe(0);
+  expect(await check(lazy!, "--strict", "--min-replicas", "1")).toBe(0);
+  expect(await check(lazy!, "--strict", "--skip", "failover")).toBe(0);
+  expect(await check(forgetful!, "--strict")).toBe(0);
 });
 
 it("doctor --strict passes only if minReplicas also covers a replica that is never promoted", async () => {
