@@ -12,7 +12,7 @@ const page = readFileSync(new URL("../../../docs/serverless/README.md", import.m
 const [PRINTED] = /^\/\/ worker\.js\n.*?(?=^```)/ms.exec(page)!;
 
 const KEY = "lock:report:daily";
-const REPORT = { status: 200, body: '"the report"' };
+const REPORT = { status: 200, body: '{"report":"the report"}' };
 const PATIENTLY = { timeout: 10_000 };
 
 async function startWorker(code: string) {
@@ -56,6 +56,11 @@ it("the manual's Worker builds the report for each repeated request, and leaves 
   const { server, request } = await startWorker(PRINTED);
   for (let count = 0; count < 3; count++) expect(await request()).toEqual(REPORT);
   expect(await server.command("EXISTS", KEY)).toBe(0);
+});
+
+it("the manual's Worker responds with valid JSON if the reader's work returns nothing", async () => {
+  const { request } = await startWorker(PRINTED.replace('"the report"', "{}"));
+  expect(await request()).toEqual({ status: 200, body: "{}" });
 });
 
 it("the manual's Worker does the work for one of five concurrent requests, and the others get 409", async () => {

@@ -86,7 +86,7 @@ it("the manual's first Worker runs in a new project, with the printed command", 
   using _worker = startWrangler(project, start, port);
 
   const request = async () => (await fetch(`http://127.0.0.1:${port}/`)).json();
-  await expect.poll(request, { timeout: 120_000 }).toBe("the report");
+  await expect.poll(request, { timeout: 120_000 }).toEqual({ report: "the report" });
 });
 
 it("the service for Deno reserves seats outside the repository", async () => {
