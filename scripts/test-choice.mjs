@@ -37,6 +37,9 @@ export function listTestFolders(packageFolder) {
 export async function limitToFolders(folders, args, settings) {
   const { filter } = await parseArguments(args);
   if (filter.length === 0) return [...folders, ...args];
+  if (filter.some((name) => /:\d+$/.test(name))) {
+    throw new Failure('A package cannot choose a test by its line. Use -t "part of its name".');
+  }
   const files = listFiles("all", filter, settings).filter((file) => isInside(file, folders));
   if (files.length === 0) {
     throw new Failure(`No test in ${folders.join(" or ")} matches "${filter.join(" ")}".`);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { copyRepository, published, readJson, repository } from "../../src/repository.ts";
-import { run, runLines } from "../../src/run.ts";
+import { run, runLines, startCommand } from "../../src/run.ts";
 
 // The everyday commands of CONTRIBUTING.md, in one fresh clone. The tests of packages come first, without any build.
 
@@ -71,6 +71,12 @@ it("`pnpm test` in a package fails if its filter matches only tests of other pac
   );
 });
 
+it("`pnpm test` in a package refuses a line number, and names the option to use", async () => {
+  await expect(shell("cd packages/reentrant && pnpm test reentrant.test.ts:17")).rejects.toThrow(
+    "Use -t",
+  );
+});
+
 it("`pnpm test` in a package fails if a test is skipped", async () => {
   plantTest("packages/reentrant/test", "test.skip();");
   await expect(shell("cd packages/reentrant && pnpm test")).rejects.toThrow(
@@ -99,17 +105,29 @@ it("`turbo run test` runs one package at a time, also after a killed run, and pa
   expect(readFileSync(log, "utf8")).toBe("start end start end ");
 });
 
-it("`pnpm lint` passes, and fails on a planted fault", async () => {
-  await shell("pnpm lint");
-  plant("packages/core/src/index.ts", "debugger;");
-  await expect(shell("pnpm lint")).rejects.toThrow("noDebugger");
+it("a package in watch mode does not keep the tests of another one waiting", async () => {
+  const started = join(home, "watching");
+  plantTest("packages/bun/test", 'fs.writeFileSync(process.env.STARTED, "");');
+  plantTest("packages/driver/test", "");
+  using _ = startCommand(clone, "pnpm -F @redlatch/bun test planted --watch", { STARTED: started });
+  await expect.poll(() => existsSync(started), { timeout: 180_000 }).toBe(true);
+  expect(await shell("pnpm -F @redlatch/driver test planted")).not.toContain("Waiting");
 });
 
-it("`npm run build` builds only the package redlatch", async () => {
-  await shell("rm -rf dist packages/core/dist && npm run build");
-  expect(existsSync(join(clone, "dist/index.js"))).toBe(true);
-  expect(existsSync(join(clone, "packages/core/dist"))).toBe(false);
+it("`pnpm lint` passes, and fails on a fault that is only a warning for biome", async () => {
+  await shell("pnpm lint");
+  plant("packages/core/src/index.ts", "const unused = 1;");
+  await expect(shell("pnpm lint")).rejects.toThrow("noUnusedVariables");
 });
+
+it.each(["npm run build", "pnpm --filter redlatch build"])(
+  "`%s` builds only the package redlatch",
+  async (command) => {
+    await shell(`rm -rf dist packages/core/dist && ${command}`);
+    expect(existsSync(join(clone, "dist/index.js"))).toBe(true);
+    expect(existsSync(join(clone, "packages/core/dist"))).toBe(false);
+  },
+);
 
 it("`pnpm typecheck` passes without a build, and finds faults in packages and apps", async () => {
   await shell("pnpm typecheck");
