@@ -54,7 +54,7 @@ export const contention: Scenario = {
       tables: results.map(createTable),
       notes: [
         `${counted(processes, "process", "processes")} with ${counted(waiters, "task")} each want the same lock. ` +
-          `A task holds it for ${holdMs} ms, and asks again at once. A call gives up after about ${waitMs / 1_000} s. ` +
+          `A task holds it for ${holdMs} ms, and asks again immediately. A call gives up after about ${waitMs / 1_000} s. ` +
           "Libraries that poll use their default interval. A proxy delays each reply by " +
           `${DELAY_MS} ms: a PING took ${median(results.map(({ pingMs }) => pingMs)).toFixed(1)} ms.`,
         `The libraries take turns in ${counted(rounds, "round")} of ${sliceMs / 1_000} s. Timeouts are counted in all ` +

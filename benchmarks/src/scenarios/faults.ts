@@ -60,8 +60,8 @@ export const faults: Scenario = {
         },
       ],
       notes: [
-        "A server that hangs keeps its connections and answers nothing (SIGSTOP). One task acquires and releases a " +
-          `free lock on loopback, for ${sliceMs / 1_000} s before the server stops and for ${sliceMs / 1_000} s ` +
+        "A server that hangs keeps its connections and answers nothing (SIGSTOP). One task acquires and releases an " +
+          `uncontended lock on loopback, for ${sliceMs / 1_000} s before the server stops and for ${sliceMs / 1_000} s ` +
           `right after. The figures are medians of ${counted(rounds, "round")}. The first call after the stop is ` +
           "measured once, in a separate trial. Libraries and drivers have their default timeouts and retries.",
       ],

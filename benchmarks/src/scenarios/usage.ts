@@ -41,7 +41,7 @@ interface Column extends Setting {
 
 export const usage: Scenario = {
   name: "usage",
-  title: "Acquiring and releasing free locks",
+  title: "Acquiring and releasing uncontended locks",
   secondsFor({ usage: { maxProcesses, rounds, warmUpMs, sliceMs } }) {
     const cells = SETTINGS.length + SETTINGS.filter(measuresAlone).length;
     const subjectMs = SETTINGS.length * (30 + 1.5 * warmUpMs) + cells * rounds * sliceMs;
@@ -64,12 +64,12 @@ export const usage: Scenario = {
               median(slices.map(({ medianMs }) => medianMs)).toFixed(2),
             ),
         ),
-        createTable(`${MANY} locks at a time: locks per second`, columns, (column, name) =>
+        createTable(`Concurrency of ${MANY}: locks per second`, columns, (column, name) =>
           describeCell(column.many[name], (slices) => rounded(countPerSecond(slices))),
         ),
       ],
       notes: [
-        "Each task acquires and releases a free lock of its own, without work in between. Each row has its own " +
+        "Each task acquires and releases its own uncontended lock, without work in between. Each row has its own " +
           `process. The rows take turns in ${counted(rounds, "round")} of ${sliceMs} ms, and the figures are medians. ` +
           "With options, each call passes `{ ttlMs, waitMs }`. Other libraries always get a TTL with each call. For " +
           `the round trip of ${DELAY_MS} ms, a proxy on the same cores delays each reply: a PING took ` +
@@ -159,8 +159,8 @@ function createChart(columns: readonly Column[]): Chart {
       (subject.kind === "peer" || subject.name.endsWith("with options")),
   );
   return {
-    title: "Free locks per second",
-    subtitle: `${MANY} at a time, on ioredis. More is better.`,
+    title: "Uncontended locks per second",
+    subtitle: `Concurrency of ${MANY}, on ioredis. More is better.`,
     groups: columns.map((column) => ({
       title: describeSetting(column),
       bars: shown.map(({ name, kind }) => {
