@@ -26,7 +26,7 @@ function readColumn(text: string, column: string, redlatchRow = "Redlatch"): str
 it("each figure in the README is the one that the comparison has", () => {
   const measured = (scenario: string, column: string) =>
     readColumn(readSection(comparison, scenario), column);
-  const [, concurrentLocks] = readSection(comparison, "usage").split("**64 locks");
+  const [, concurrentLocks] = readSection(comparison, "usage").split("**Concurrency of 64");
   const rows = parseRows(figures).filter(([label]) => !label!.startsWith("**"));
 
   expect(Object.fromEntries(rows.map(([label, ...cells]) => [label, cells]))).toEqual({
