@@ -1,14 +1,12 @@
-import { existsSync } from "node:fs";
 import { Failure, main, run } from "./command.mjs";
 import { inRepository, root } from "./repository.mjs";
-import { isTurboTask } from "./tools.mjs";
+import { isTurboTask, isWorkspaceInstalled } from "./tools.mjs";
 
 // The root is both the workspace and the package `redlatch`. `pnpm build` builds the workspace, and passes its arguments
 // to turbo. npm, turbo and `pnpm --filter` run this script to build only the package.
 
 function buildWorkspace() {
-  // `npm test` and `npm run demo` install only a part of the workspace, without the apps.
-  if (!existsSync(inRepository("apps/site/node_modules"))) {
+  if (!isWorkspaceInstalled()) {
     throw new Failure("The workspace is not fully installed. Run `pnpm install` first.");
   }
   const quiet = ["--output-logs=errors-only", "--no-update-notifier"];

@@ -40,6 +40,12 @@ export function removeNpmInstallation() {
   rmSync(inRepository("node_modules"), { recursive: true });
 }
 
+/** Returns whether `pnpm install` has run. `npm test` and `npm run demo` install only a part, without the apps. */
+export function isWorkspaceInstalled() {
+  const installed = ["node_modules/vitest", "apps/site/node_modules/vitepress"];
+  return installed.every((path) => existsSync(inRepository(path)));
+}
+
 function pathThroughNpx(tool) {
   const print = ["node", "-p", "process.env.PATH"];
   return output("npx", ["--yes", `--package=${tool}`, "--", ...print], { cwd: tmpdir() }).trim();
