@@ -70,10 +70,13 @@ describe("the website in Chromium", () => {
   it("Get started shows how to install and a lock without scrolling", async () => {
     await open();
     await page.getByRole("link", { name: "Get started" }).click();
-    await page.waitForURL("**/getting-started.html");
+    await page.waitForURL("**/getting-started.html#quick-start");
+    await page.getByRole("heading", { name: "Quick start" }).waitFor();
+    await page.waitForFunction(() => scrollY > 0);
     for (const hasText of ["npm install", "redlock.using("]) {
       const line = page.locator("main pre .line", { hasText }).first();
       const { y, height } = (await line.boundingBox())!;
+      expect(y, hasText).toBeGreaterThan(0);
       expect(y + height, hasText).toBeLessThan(page.viewportSize()!.height);
     }
   });
