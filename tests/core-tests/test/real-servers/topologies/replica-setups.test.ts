@@ -57,7 +57,8 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
     await expectLocks(locks);
     if (short) {
       await pollUntil("the short lease ends", () => short.signal.aborted, POLLING);
-      expect(short.signal.reason.cause).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+      // The loss has no `cause` if this process stalls until the deadline, because no extension has failed then.
+      expect(short.signal.reason.message).toContain("its deadline has passed");
       await rejoin(master, replica);
       await expectLocks("go on");
     }
