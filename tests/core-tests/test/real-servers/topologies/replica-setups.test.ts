@@ -46,8 +46,8 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
     await rejoin(serviced, master);
     await expectLocks("go on");
 
-    // A lease of this TTL cannot outlast a missing replica.
-    const short = locks === "stop" ? await acquire(redlocks[0], 3_000) : undefined;
+    // A lease of this TTL cannot outlast a missing replica. It has time to try an extension even after a stall.
+    const short = locks === "stop" ? await acquire(redlocks[0], 15_000) : undefined;
     await untilReplicated(master, replica);
     await cutOff(replica);
     const late = lateLock === "two holders" ? await acquire(redlocks[0]) : undefined;
@@ -57,8 +57,8 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
     await expectLocks(locks);
     if (short) {
       await pollUntil("the short lease ends", () => short.signal.aborted, POLLING);
-      // The loss has no `cause` if this process stalls until the deadline, because no extension has failed then.
       expect(short.signal.reason.message).toContain("its deadline has passed");
+      expect(short.signal.reason.cause).toMatchObject({ code: "QUORUM_UNREACHABLE" });
       await rejoin(master, replica);
       await expectLocks("go on");
     }
