@@ -1,3 +1,4 @@
+import type { Readable } from "node:stream";
 import { type RestServer, restServer, type ServerPool, startServers } from "@redlatch/test-servers";
 import { Miniflare } from "miniflare";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -8,12 +9,19 @@ import { bundle, worker } from "./workerd.ts";
 let pool: ServerPool;
 let databases: RestServer[];
 let miniflare: Miniflare;
+let log = "";
 
 beforeAll(async () => {
   pool = await startServers(3);
   databases = await Promise.all(pool.servers.map((server) => restServer(server)));
   miniflare = new Miniflare({
     cf: false,
+    handleRuntimeStdio(stdout: Readable, stderr: Readable) {
+      for (const stream of [stdout, stderr])
+        stream.on("data", (data) => {
+          log += data;
+        });
+    },
     ...worker(await bundle("platform.ts")),
     bindings: {
       UPSTASH_URLS: databases.map(({ url }) => url).join(","),
@@ -57,11 +65,18 @@ it("while a Worker's clocks stand still, an expired lease looks held until the n
   expect(afterInput).toMatchObject({ held: false, aborted: true, remainingMs: 0 });
 });
 
-it("a detached ctx.waitUntil throws, which costs the rest of the work but not the lock", async () => {
-  const { refusal, ...rest }: { refusal: string } = await ask("/hand-over");
-  expect(refusal).toContain("Illegal invocation");
-  expect(rest).toEqual({ unbound: "done", handedOver: expect.any(Number) });
-  expect(rest).not.toMatchObject({ handedOver: 0 });
+it("a detached ctx.waitUntil causes one warning, and the fix that it names causes none", async () => {
+  expect(await ask("/wait-until")).toEqual({
+    results: ["wrapped", "detached", "detached"],
+    isHandedOver: true,
+  });
+  await expect.poll(() => log, { timeout: 10_000 }).toContain("after the detached calls");
+  const lines = log.split("\n").filter((line) => /after the|waitUntil/.test(line));
+  expect(lines).toEqual([
+    expect.stringContaining("after the wrapped call"),
+    expect.stringMatching(/Illegal invocation.*pass \(promise\) => ctx\.waitUntil\(promise\)/),
+    expect.stringContaining("after the detached calls"),
+  ]);
 });
 
 it("a Worker can create an Election inside a request, but not at module level", async () => {

@@ -67,23 +67,19 @@ async function leaseAndCompute(redlock: Redlock) {
   return { before, afterWork, afterInput: look() };
 }
 
-/** Hands `ctx.waitUntil` over by itself, and then as a function of its own. */
-async function handOver(redlock: Redlock, ctx: ExecutionContext): Promise<unknown> {
-  const { waitUntil } = ctx;
-  let refusal = "";
-  try {
-    waitUntil(Promise.resolve());
-  } catch (error) {
-    refusal = String(error);
-  }
-  const unbound = await redlock.using("hand-over", { waitUntil }, () => "done");
-  let handedOver = 0;
-  const bound = (work: Promise<unknown>) => {
+/** Passes `ctx.waitUntil` inside a function, and then twice by itself. Logs to the same stream as Redlatch. */
+async function passWaitUntil(redlock: Redlock, ctx: ExecutionContext): Promise<unknown> {
+  let isHandedOver = false;
+  const waitUntil = (work: Promise<unknown>) => {
     ctx.waitUntil(work);
-    handedOver++;
+    isHandedOver = true;
   };
-  await redlock.using("hand-over", { waitUntil: bound }, () => "done");
-  return { refusal, unbound, handedOver };
+  const results = [await redlock.using("report", { waitUntil }, () => "wrapped")];
+  console.warn("after the wrapped call");
+  for (let call = 0; call < 2; call++)
+    results.push(await redlock.using("report", { waitUntil: ctx.waitUntil }, () => "detached"));
+  console.warn("after the detached calls");
+  return { results, isHandedOver };
 }
 
 function tryCreatingElection(): string {
@@ -107,7 +103,7 @@ export default {
       standStill();
       return Response.json(await leaseAndCompute(make(env)));
     }
-    if (pathname === "/hand-over") return Response.json(await handOver(make(env), ctx));
+    if (pathname === "/wait-until") return Response.json(await passWaitUntil(make(env), ctx));
     if (pathname === "/election") {
       return Response.json({ atModuleLevel, inRequest: tryCreatingElection() });
     }

@@ -1,16 +1,21 @@
+import type { Warnings } from "../base/warnings.ts";
 import type { Clock } from "../runtime/clock.ts";
 import { WaitGroup } from "../runtime/wait-group.ts";
+
+type WaitUntil = (promise: Promise<unknown>) => void;
 
 /** The work of one Redlock that continues after a call has returned. */
 export class Background {
   /** Rounds that wait for votes, and other work that `close` waits for. */
   readonly work: WaitGroup = new WaitGroup();
   readonly #clock: Clock;
+  readonly #warnings: Warnings;
   readonly #sleeping = new Set<() => void>();
   #isClosed = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, warnings: Warnings) {
     this.#clock = clock;
+    this.#warnings = warnings;
   }
 
   /** Whether the Redlock is closed. Then no background work starts or waits any more. */
@@ -19,10 +24,22 @@ export class Background {
   }
 
   /** Lets `close` and serverless platforms wait for `work`. */
-  track(work: Promise<unknown>, waitUntil?: (promise: Promise<unknown>) => void): void {
+  track(work: Promise<unknown>, waitUntil?: WaitUntil): void {
     this.work.track(work).catch(() => {});
-    // An error of `waitUntil` does not affect the lock.
-    (async () => waitUntil?.(work))().catch(() => {});
+    // A failure of `waitUntil` must not affect the lock, or become an unhandled rejection.
+    if (waitUntil) this.#passToPlatform(work, waitUntil).catch(() => {});
+  }
+
+  /** Warns only if `waitUntil` throws. If it returns a promise that rejects, the platform may still have the work. */
+  async #passToPlatform(work: Promise<unknown>, waitUntil: WaitUntil): Promise<void> {
+    try {
+      return waitUntil(work);
+    } catch (error) {
+      this.#warnings.print(
+        "waitUntil",
+        `waitUntil threw an error (${String(error)}), so the platform may cut off a release. If you passed a method such as ctx.waitUntil, pass (promise) => ctx.waitUntil(promise) instead`,
+      );
+    }
   }
 
   /**
