@@ -76,3 +76,20 @@ it("close() waits for both rounds of a release by owner", async () => {
   expect(setup.values()).toEqual([null]);
   expect(release).toMatchObject({ value: "released" });
 });
+
+// This is a limit that docs/reference/limits.md states.
+it("an acquisition that reaches a restarted server after the release leaves a key, but not a held lock", async () => {
+  const setup = createSetup(3);
+  const [first, second, third] = createProcesses(setup);
+  // The server has lost its scripts, so it first refuses the acquisition, which is then sent again.
+  setup.node(2).memory.execute(["SCRIPT", "FLUSH"]);
+  setup.node(2).fault = only("acquire", late(setup.clock, 100));
+  expect(await setup.run(tryAcquireOrExtendByOwner(first, "a", alice))).toBe(true);
+  expect(await setup.run(releaseByOwner(second, "a", alice))).toBe("released");
+  await setup.clock.advance(1_000);
+  setup.node(2).fault = undefined;
+  expect(readOwners(setup)).toEqual([undefined, undefined, "alice"]);
+  expect(await setup.run(third.tryUsing("a", () => {}))).toMatchObject({ ran: true });
+  await setup.clock.advance(alice.ttlMs);
+  expect(setup.values()).toEqual([null, null, null]);
+});
