@@ -91,6 +91,15 @@ it("one sweeper goes on after a failure, and another takes over at its shutdown"
   await standby.stop();
 });
 
+it("a sweeper logs nothing at a clean shutdown", async () => {
+  using warn = vi.spyOn(console, "warn").mockReturnValue();
+  using error = vi.spyOn(console, "error").mockReturnValue();
+  const { sweep, stop } = startSweeper(async () => {});
+  await expect.poll(() => sweep, POLLING).toHaveBeenCalled();
+  await stop();
+  expect([...warn.mock.calls, ...error.mock.calls]).toEqual([]);
+});
+
 it("a sweeper that has lost its lock says so, and is elected again", async () => {
   using warn = vi.spyOn(console, "warn").mockReturnValue();
   const { sweep, stop } = startSweeper(async () => {});
