@@ -5,7 +5,7 @@ import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
 import { run } from "../../src/run.ts";
 
-// RedlockModule's check of the imports reads internals, and is silent if they change. So these tests install the newest
+// RedlockModule's import order check reads internals, and is silent if they change. So these tests install the newest
 // packages of each version, without a lockfile.
 
 const archive = inject("archive");
