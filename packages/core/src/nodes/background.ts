@@ -33,6 +33,7 @@ export class Background {
   /** Warns only if `waitUntil` throws. If it returns a promise that rejects, the platform may still have the work. */
   async #passToPlatform(work: Promise<unknown>, waitUntil: WaitUntil): Promise<void> {
     try {
+      // Without `await`, a rejection skips the `catch` block.
       return waitUntil(work);
     } catch (error) {
       this.#warnings.print(

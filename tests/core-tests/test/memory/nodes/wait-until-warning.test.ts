@@ -27,7 +27,7 @@ it.each<[string, () => Promise<unknown>, unknown]>([
   ["tryAcquireOrExtendByOwner", () => tryAcquireOrExtendByOwner(redlock, "a", owned), true],
   ["releaseByOwner", () => releaseByOwner(redlock, "a", owned), "expired"],
 ])(
-  "a waitUntil that throws in %s causes one warning, and no other result",
+  "a waitUntil that throws in %s causes one warning, and does not change the result",
   async (_, call, result) => {
     expect([await call(), await call()]).toEqual([result, result]);
     expect(warn).toHaveBeenCalledOnce();
