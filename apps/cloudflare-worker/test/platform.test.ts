@@ -74,7 +74,7 @@ it("a detached ctx.waitUntil causes one warning, and the fix that it names cause
   const lines = log.split("\n").filter((line) => /after the|waitUntil/.test(line));
   expect(lines).toEqual([
     expect.stringContaining("after the wrapped call"),
-    expect.stringMatching(/Illegal invocation.*pass \(promise\) => ctx\.waitUntil\(promise\)/),
+    expect.stringMatching(/pass \(promise\) => ctx\.waitUntil\(promise\).*Illegal invocation/),
     expect.stringContaining("after the detached calls"),
   ]);
 });

@@ -38,7 +38,7 @@ export class Background {
     } catch (error) {
       this.#warnings.print(
         "waitUntil",
-        `waitUntil threw an error (${String(error)}), so the platform may cut off a release. If you passed a method such as ctx.waitUntil, pass (promise) => ctx.waitUntil(promise) instead`,
+        `waitUntil threw an error, so the platform may cut off a release. If you passed a method such as ctx.waitUntil, pass (promise) => ctx.waitUntil(promise) instead. The error was "${String(error)}"`,
       );
     }
   }
