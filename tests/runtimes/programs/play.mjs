@@ -4,7 +4,7 @@ import { conformanceCases, lockScenarios, silenceCases } from "redlatch/testing/
 const AT_ONCE = 6;
 
 /** These scenarios need much CPU time or measure a delay, so nothing runs beside them. */
-const ALONE = /^(many cycles|no update of|a waiter gets in soon)/;
+const ALONE = /^(many cycles|no update of|a semaphore never has|a waiter gets in soon)/;
 
 /**
  * Runs all cases on the first node, and the scenarios on all nodes, some of them at the same time.
