@@ -1,20 +1,19 @@
 import { execFile } from "node:child_process";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import { ReadWriteLock, runScheduled, Semaphore } from "@redlatch/core";
 import { type RealServer, serverConnection, startCluster } from "@redlatch/test-servers";
 import { Cluster } from "ioredis";
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import * as scanning from "../src/lock-status/scan-keys.ts";
-import { cli, folder } from "./bundle.ts";
+import { cli } from "./bundle.ts";
 import { callRedlatch } from "./call-redlatch.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
-import { runRedlatch, startRedlatch } from "./start-redlatch.ts";
+import { runRedlatch } from "./start-redlatch.ts";
 
 const VALUE = `${"t".repeat(22)}:worker`;
 const LONG = { ttlMs: 600_000 };
 const MAY_BE_MORE = "redlatch: there may be more locks: give a pattern, or raise --limit\n";
+const RAISE_LIMIT = "redlatch: there may be more locks: raise --limit\n";
 
 let locks: LockServers;
 let nodes: string;
@@ -39,8 +38,11 @@ const readNames = (table: string) =>
     .slice(1, -1)
     .map((line) => line.split(" ")[0]);
 
-const notice = (amount: string) =>
-  `redlatch: left out ${amount} with "scheduled:". To list them, run:\n  redlatch list "scheduled:*" --limit 100000\n`;
+const ADD_PATTERN = 'add the pattern "scheduled:*"';
+const ADD_PATTERN_AND_LIMIT = `${ADD_PATTERN} and set --limit to 100000`;
+
+const notice = (amount: string, advice = ADD_PATTERN) =>
+  `redlatch: left out ${amount} with "scheduled:". To list them, ${advice}\n`;
 
 /** Sets the locks `numbered(start, count)`, much faster than a client could acquire them. */
 async function fill(start: string, count: number, servers: readonly RealServer[] = locks.servers) {
@@ -89,7 +91,7 @@ it("list with a pattern or --json shows all runs within the limit, after the oth
     });
   }
   expect((await list("*", "--limit=30")).stderr).toBe(
-    'redlatch: left out 2 locks that begin with "scheduled:". Narrow the pattern, or raise --limit\n',
+    notice("2 locks that begin", "raise --limit"),
   );
 });
 
@@ -98,9 +100,9 @@ it("list warns that other locks may be missing only if they exceed the limit by 
   await fill("user:", 3);
   const full = await list("--limit=3");
   expect(readNames(full.stdout)).toEqual(numbered("user:", 3));
-  expect(full.stderr).toBe(notice("2 locks that begin"));
+  expect(full.stderr).toBe(notice("2 locks that begin", ADD_PATTERN_AND_LIMIT));
   expect((await list("--limit=2")).stderr).toBe(
-    notice("at least 2 locks that begin") + MAY_BE_MORE,
+    notice("at least 2 locks that begin", ADD_PATTERN_AND_LIMIT) + MAY_BE_MORE,
   );
 });
 
@@ -115,7 +117,7 @@ it("list finds every other lock among 100,000 runs, and does not keep all their 
     expect.stringMatching(/^scheduled:job:/),
   ]);
   const count = Number(/\d+/.exec(stderr)?.[0]);
-  expect(stderr).toBe(notice(`at least ${count} locks that begin`));
+  expect(stderr).toBe(notice(`at least ${count} locks that begin`, ADD_PATTERN_AND_LIMIT));
   expect(count).toBeLessThan(20_000);
 });
 
@@ -132,7 +134,9 @@ it("list does not claim to have counted all runs if its search ran out of time",
   });
   onTestFinished(() => void vi.restoreAllMocks());
   const { text } = await callRedlatch("list", { REDLATCH_NODES: locks.servers[0]!.url }).ended;
-  expect(text).toContain(notice("at least 3 locks that begin") + MAY_BE_MORE);
+  expect(text).toContain(
+    `${notice("at least 3 locks that begin", ADD_PATTERN_AND_LIMIT)}redlatch: there may be more locks: the search stopped after 30 seconds\n`,
+  );
 });
 
 it("list counts permits and read locks by the names in its table, and not by their holders", async () => {
@@ -151,23 +155,66 @@ it("list counts permits and read locks by the names in its table, and not by the
   expect(stderr).toBe(notice("3 locks that begin"));
 });
 
-it.each(["--nodes", "--nodes-file"])(
-  "the command that list prints shows all runs when it is pasted into a shell, with %s",
-  async (option) => {
-    await fill("scheduled:job:", 1_200);
-    const file = join(folder, "the team's $nodes");
-    writeFileSync(file, nodes);
-    const value = option === "--nodes" ? nodes.replaceAll("//", "//default@") : file;
-    const { said, closed } = startRedlatch(["list", option, value]);
-    await closed;
-    const command = said.stderr.trimEnd().split("\n").at(-1);
-    const script = `redlatch() { "$NODE" "$CLI" "$@"; }\n${command}`;
-    const env = { NODE: process.execPath, CLI: cli };
-    const { stdout, stderr } = await promisify(execFile)("/bin/sh", ["-c", script], { env });
-    expect(readNames(stdout)).toEqual(numbered("scheduled:job:", 1_200));
+/** Runs a line in a shell in which `redlatch` is a command, and `$NODES` has the servers. */
+function runInShell(line: string) {
+  const script = `redlatch() { "$NODE" "$CLI" "$@"; }\n${line}`;
+  const env = { NODE: process.execPath, CLI: cli, NODES: nodes };
+  return promisify(execFile)("/bin/sh", ["-c", script], { env });
+}
+
+/** Runs a line, and runs it again with the arguments that its notice names. */
+async function followNotice(line: string) {
+  const { stderr } = await runInShell(line);
+  const [, pattern, limit] = /add the pattern (\S+)(?: and set --limit to (\d+))?$/m.exec(stderr)!;
+  return runInShell(`${line} ${pattern} ${limit ? `--limit ${limit}` : ""}`);
+}
+
+it.each([
+  ["an inline REDLATCH_NODES", "", 'REDLATCH_NODES="$NODES" redlatch list'],
+  ["an inline key prefix", "app:", 'REDLATCH_KEY_PREFIX=lock:app: redlatch list --nodes "$NODES"'],
+  ["servers from a pipe", "", 'echo "$NODES" | redlatch list --nodes-file /dev/stdin'],
+])("the advice of list shows all runs after a command with %s", async (_, prefix, line) => {
+  await fill(`${prefix}scheduled:job:`, 8);
+  const { stdout, stderr } = await followNotice(line);
+  expect(readNames(stdout)).toEqual(numbered("scheduled:job:", 8));
+  expect(stderr).toBe("");
+});
+
+it("the advice of list shows all runs if there are more than the default limit", async () => {
+  await fill("scheduled:job:", 1_200);
+  const { stdout, stderr } = await followNotice('redlatch list --nodes "$NODES"');
+  expect(readNames(stdout)).toEqual(numbered("scheduled:job:", 1_200));
+  expect(stderr).toBe("");
+});
+
+it.each(["--limit 8", "--limit 8 --json"])(
+  "the advice of list %s shows all runs if a permit that matches the pattern takes a part of the limit",
+  async (options) => {
+    await fill("scheduled:job:", 8);
+    await fill("{scheduled:api}#", 1);
+    const line = `redlatch list --nodes "$NODES" ${options}`;
+    const { stdout, stderr } = await followNotice(line);
+    expect(stdout.match(/scheduled:job:\d/g)).toEqual(numbered("scheduled:job:", 8));
     expect(stderr).toBe("");
   },
 );
+
+it("list does not print a password from a comment in --nodes", async () => {
+  await fill("scheduled:job:", 8);
+  const { code, stdout, stderr } = await list("--nodes", `# was redis://:s3cret@old\n${nodes}`);
+  expect({ code, stderr }).toEqual({ code: 0, stderr: notice("3 locks that begin") });
+  expect(stdout).not.toContain("s3cret");
+});
+
+it.each([
+  ["*", `${notice("at least 2 locks that begin", "raise --limit")}${RAISE_LIMIT}`],
+  ["user:*", RAISE_LIMIT],
+  ["scheduled:*", notice("at least 1 lock that begins", "raise --limit")],
+])("list advises only a higher limit to a user who gave the pattern %s", async (pattern, text) => {
+  await fill("scheduled:job:", 2);
+  await fill("user:", 2);
+  expect((await list(pattern, "--limit=1")).stderr).toBe(text);
+});
 
 it("list searches every master of a Cluster, even if the runs on one of them exceed the limit", async () => {
   await using cluster = await startCluster(2);

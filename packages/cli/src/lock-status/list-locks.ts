@@ -9,7 +9,7 @@ import { READERS_TOKEN } from "./read-status.ts";
 import { withoutTestKeys } from "./same-server-keys.ts";
 import { scanKeys } from "./scan-keys.ts";
 
-const SEARCH_MS = 30_000;
+export const SEARCH_MS = 30_000;
 /** How many locks are inspected at the same time. */
 const BATCH = 100;
 
@@ -35,8 +35,8 @@ export interface ListQuery {
 export interface LockList {
   /** Those that begin with `scheduled:` come last, and get only the room that the others leave. */
   readonly locks: readonly ListedLock[];
-  /** Whether the search stopped at its limit of locks or of time, so that locks of any name may be missing. */
-  readonly hasStoppedEarly: boolean;
+  /** Why the search stopped early, if it did. Locks of any name may then be missing. */
+  readonly stoppedBy: "limit" | "time" | undefined;
   /** How many locks that begin with `scheduled:` were found and left out. Unless that is exact, there may be more. */
   readonly omitted: { readonly count: number; readonly isExact: boolean };
   readonly failures: readonly { readonly node: string; readonly reason: string }[];
@@ -64,10 +64,10 @@ export async function listLocks(
       .map((name) => describe(redlock, name, waiters.get(findSemaphore(name))));
     locks.push(...(await Promise.all(batch)).flat());
   }
-  return { locks, omitted, hasStoppedEarly: search.hasStoppedEarly, failures: search.failures };
+  return { locks, omitted, stoppedBy: search.stoppedBy, failures: search.failures };
 }
 
-interface Search extends Pick<LockList, "hasStoppedEarly" | "failures"> {
+interface Search extends Pick<LockList, "stoppedBy" | "failures"> {
   /** The names that begin with `scheduled:`. If there are more than the limit, these may be only some of them. */
   readonly scheduled: ReadonlySet<string>;
   readonly others: ReadonlySet<string>;
@@ -84,7 +84,7 @@ async function findNames(
   const others = new Set<string>();
   const failures: LockList["failures"][number][] = [];
   const endMs = performance.now() + SEARCH_MS;
-  let hasStoppedEarly = false;
+  let stoppedBy: Search["stoppedBy"];
   // Too many runs do not stop the search, because other locks may follow. They are skipped, which bounds the memory.
   const isSurplus = (key: string): boolean => scheduled.size > limit && isScheduled(key);
   const isWanted = (key: string): boolean =>
@@ -94,8 +94,9 @@ async function findNames(
       for await (const keys of scanKeys(link, prefix, pattern)) {
         const found = await withoutTestKeys(link.node, prefix, keys.filter(isWanted));
         for (const name of found) (isScheduled(name) ? scheduled : others).add(name);
-        hasStoppedEarly = others.size > limit || performance.now() > endMs;
-        if (hasStoppedEarly || signal.aborted) break;
+        if (others.size > limit) stoppedBy = "limit";
+        else if (performance.now() > endMs) stoppedBy = "time";
+        if (stoppedBy || signal.aborted) break;
       }
     } catch (error) {
       failures.push({ node: link.node.name, reason: reasonText(error as Error) });
@@ -105,18 +106,18 @@ async function findNames(
   });
   await Promise.all(scans);
   signal.throwIfAborted();
-  return { scheduled, others, hasStoppedEarly, failures };
+  return { scheduled, others, stoppedBy, failures };
 }
 
 /** Chooses the names to list, in their order. */
 function chooseNames(
-  { scheduled, others, hasStoppedEarly, failures }: Search,
+  { scheduled, others, stoppedBy, failures }: Search,
   { limit, scheduledLimit }: ListQuery,
 ): { readonly names: readonly string[]; readonly omitted: LockList["omitted"] } {
   const first = [...others].sort().slice(0, limit);
   const room = Math.min(limit - first.length, scheduledLimit);
   const last = [...scheduled].sort().slice(0, room);
-  const isExact = scheduled.size <= limit && !hasStoppedEarly && failures.length === 0;
+  const isExact = scheduled.size <= limit && !stoppedBy && failures.length === 0;
   return { names: [...first, ...last], omitted: { count: scheduled.size - last.length, isExact } };
 }
 
