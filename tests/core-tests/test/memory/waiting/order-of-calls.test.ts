@@ -65,9 +65,9 @@ function setUp({ servers = 3, canSubscribe = true } = {}) {
     return {
       ...node,
       ordered: false,
-      async send(command) {
+      async send(command, options) {
         if (++commands === 1) await deployment.sleep(20);
-        return node.send(command);
+        return node.send(command, options);
       },
     };
   }
@@ -185,10 +185,10 @@ it("a waiter that is paused when its turn comes is overtaken, and then returns t
   const [fromMs, untilMs] = [1_400, 2_400];
   const paused = createProcess({}, (node) => ({
     ...node,
-    async send(command) {
+    async send(command, options) {
       const { now } = deployment.clock;
       if (now >= fromMs && now < untilMs) await deployment.sleep(untilMs - now);
-      return node.send(command);
+      return node.send(command, options);
     },
   }));
   const calls = [createProcess(), paused, createProcess(), createProcess()].map((one) => lock(one));
