@@ -41,6 +41,8 @@ export const sharingScenarios: readonly LockScenario[] = [
     const other = expectHeld("the second reader", await two.read.tryAcquire());
     expectSame("tryAcquire of a writer", await two.write.tryAcquire(), null);
     const waiting = two.write.acquire();
+    // It is awaited below. Until then, its rejection must not be reported as unhandled.
+    waiting.catch(() => {});
     await reader.extend();
     await reader.release();
     await other.release();
