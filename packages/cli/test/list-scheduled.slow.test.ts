@@ -139,6 +139,31 @@ it("list does not claim to have counted all runs if its search ran out of time",
   );
 });
 
+it("list says that it is truncated if one step of its search fills the limit with runs, and the next finds more", async () => {
+  await fill("scheduled:job:", 4);
+  // A server decides how many keys a step of SCAN returns. Here each step has one.
+  const { scanKeys } = scanning;
+  vi.spyOn(scanning, "scanKeys").mockImplementation(async function* (...args) {
+    for await (const keys of scanKeys(...args)) yield* keys.map((key) => [key]);
+  });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const environment = { REDLATCH_NODES: locks.servers[0]!.url };
+  const { ended, stdout } = callRedlatch("list --json --limit=3", environment);
+  await ended;
+  expect(JSON.parse(stdout())).toMatchObject({ locks: { length: 3 }, truncated: true });
+});
+
+it("list does not claim to have counted all runs if a server fails", async () => {
+  await fill("scheduled:job:", 8);
+  const server = locks.servers[2]!;
+  await server.command("ACL", "SETUSER", "default", "-scan");
+  onTestFinished(async () => void (await server.command("ACL", "SETUSER", "default", "+scan")));
+  const { code, stderr } = await list();
+  expect(code).toBe(0);
+  expect(stderr).toContain("NOPERM");
+  expect(stderr).toContain(notice("at least 3 locks that begin", ADD_PATTERN_AND_LIMIT));
+});
+
 it("list counts permits and read locks by the names in its table, and not by their holders", async () => {
   await fill("scheduled:job:", 5);
   for (const name of ["scheduled:api", "scheduled:{api}"])
