@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { only } from "../recording-node.ts";
+import { only, refused } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 const isOutOfMemory = (setup: TestSetup, is: boolean): void => {
@@ -37,4 +37,20 @@ it("a node that refuses only to set keys has recovered when it has refused nothi
   await setup.clock.advance(6_000);
   expect(recovered).toHaveLength(3);
   await setup.release(lease);
+});
+
+it("a node that refuses only to set keys has not recovered when it answers again after a connection error", async () => {
+  const setup = createSetup(3);
+  const redlock = setup.redlock();
+  const recovered = heard(redlock, "nodeRecovered");
+  const lease = await setup.run(redlock.acquire("b"));
+  isOutOfMemory(setup, true);
+  await setup.failure(redlock.acquire("a", { waitMs: 0 }));
+  setup.node(0).fault = refused;
+  await setup.run(lease.extend());
+  isOutOfMemory(setup, true);
+  await setup.clock.advance(1_000);
+  await setup.run(lease.extend());
+  await setup.release(lease);
+  expect(recovered).toEqual([]);
 });

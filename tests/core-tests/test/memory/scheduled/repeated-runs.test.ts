@@ -70,6 +70,7 @@ it("a retry of a call that could not reach Redis causes no warning", async () =>
 
 it.each([
   ["the first job of a long list", "tenant:0"],
+  ["the job that first exceeds the limit of 1,000 jobs", "tenant:1000"],
   ["the last job of a long list", "tenant:1099"],
 ])("a repeated run of %s causes the warning, but a forgotten job's does not", async (_, name) => {
   const { start } = createMachine();
