@@ -92,10 +92,13 @@ function reportError(
 const failureReason = (vote: Vote): readonly string[] =>
   vote.outcome === "failed" && vote.cause.cause instanceof Error ? [vote.cause.cause.message] : [];
 
-/** Cuts an unknown option or command down to its name, and removes what follows the scheme of an address. */
+/**
+ * Cuts an unknown option or command down to its name, and also an option that was taken for the value of another one.
+ * Of any other refused value, removes what follows the scheme of its first address.
+ */
 const withoutValues = (text: string): string =>
   text.replace(
-    /(unknown option '(?:--[\w-]*(?![\w-])|-\w)|unknown command '[\w-]*(?![\w-])|argument '[^']*:\/\/)[^'].*'/s,
+    /(unknown option '(?:--[\w-]*(?![\w-])|-\w)|unknown command '[\w-]*(?![\w-])|argument '(?:--[\w-]+=|[^']*?:\/\/))[^'].*'/s,
     "$1…'",
   );
 

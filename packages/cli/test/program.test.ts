@@ -72,6 +72,8 @@ it.each([
   ["demo", "--password=s3cret"],
   ["demo", "-as3cret"],
   ["demo", "--workers", "redis://host?password=s3cret"],
+  ["demo", "--workers", "redis://:s3cret@one,redis://two"],
+  ["demo", "--workers", "--nodes=# the password was s3cret\nredis://host"],
   ["redis://user:s3cret@host"],
 ])(
   "redlatch shows no password in arguments that it does not understand: %s %s %s",
