@@ -34,6 +34,8 @@ const COMMITS = {
   "repeated-deletions": "fec439e3b3225874304c82bacddc877ab0e86260",
   /** Version 0.7.0: `runScheduled` and the IDs of its runs, and the package for NestJS. */
   "added-scheduled-jobs": "c3ae5a77e21ab47bce8e8da27003090dcbae45ad",
+  /** Version 0.7.1: warnings of a repeated run and of a `waitUntil` that throws, and `@LockedCron` under Sentry. */
+  "warned-of-repeated-runs": "958bf4970e91de285e64552187ec3ef6ab68f33e",
 };
 
 export type Release = keyof typeof COMMITS;
