@@ -93,6 +93,22 @@ it.each([
   },
 );
 
+it("after a failed request, the background work of the manual's Worker ends long before the TTL", async () => {
+  const target = await Target.start();
+  onTestFinished(() => target[Symbol.asyncDispose]());
+  const reporting = `ttlMs: 300_000,
+    waitUntil: (promise) => ctx.waitUntil(promise.then(() => fetch("${target.url}")))`;
+  const { server, database, request } = await startWorker(
+    PRINTED.replace("waitUntil: (promise) => ctx.waitUntil(promise)", reporting),
+  );
+  expect(await request()).toEqual(REPORT);
+  await expect.poll(() => target.began.length, PATIENTLY).toBe(1);
+  database.answer(500, 1);
+  expect((await request()).status).toBe(500);
+  await expect.poll(() => target.began.length, { timeout: 20_000 }).toBe(2);
+  expect(await server.command("EXISTS", KEY)).toBe(0);
+});
+
 it.each(["fails", "hangs"])(
   "the manual's Worker responds with 500 and does no work while Redis %s, and then recovers",
   async (fault) => {
