@@ -145,7 +145,7 @@ it.each([
   ["cron", ["00:15", "00:30", "01:00"]],
   ["node-schedule", ["00:15", "00:30", "00:45", "01:00"]],
 ])("with the row for %s, a job that was hourly runs at %j after a change", async (name, times) => {
-  expect(LIMITS).toContain("a changed schedule can skip one run");
+  expect(LIMITS).toContain("one of its extra runs may be skipped");
   useFakeTime(EVENING);
   const node = memoryNode();
   const hourly = startMachines(SCHEDULERS[name]!, "0 * * * *", "UTC", node);
