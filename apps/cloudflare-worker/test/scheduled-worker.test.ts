@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Readable } from "node:stream";
-import { restServer, startServers } from "@redlatch/test-servers";
+import { type RestServer, restServer, startServers } from "@redlatch/test-servers";
 import { Miniflare } from "miniflare";
 import { it, type TestContext } from "vitest";
 import { Target } from "./target.ts";
@@ -40,7 +40,7 @@ async function startServices({ onTestFinished }: TestContext) {
     let stopped: Promise<void> | undefined;
     const stop = () => (stopped ??= miniflare.dispose());
     onTestFinished(stop);
-    /** Resolves with the outcome of the invocation: "ok" or "exception". */
+    /** Resolves with "ok" or "exception" when the invocation has ended, including the work of `waitUntil`. */
     async function trigger(time: string): Promise<string> {
       const path = `/cdn-cgi/handler/scheduled?time=${Date.parse(`2027-01-01T${time}Z`)}`;
       return (await fetch(new URL(path, await miniflare.ready))).text();
@@ -120,12 +120,38 @@ it.concurrent("after a crash, the scheduled Worker logs the runs that it skips u
   expect(countRuns()).toBe(2);
 });
 
-// With `waitUntil`, this invocation would last for an hour.
-it.concurrent("the scheduled Worker does its run after a short outage, and then finishes", async (context) => {
-  const { database, startWorker, countRuns } = await startServices(context);
-  database.answer(500, 6);
-  context.expect(await startWorker().trigger("21:15:04")).toBe("ok");
-  context.expect(countRuns()).toBe(1);
+it.concurrent.for<[string, (database: RestServer) => void]>([
+  ["a 500", (database) => database.answer(500, 1)],
+  ["a 502", (database) => database.answer("html", 1)],
+  ["a reset", (database) => database.dropReplies(1)],
+  ["a short outage", (database) => database.answer(500, 6)],
+])(
+  "after %s, the scheduled Worker does its run, and its invocation ends within seconds",
+  async ([, fail], context) => {
+    const { expect } = context;
+    const { server, database, startWorker, countRuns } = await startServices(context);
+    const { trigger } = startWorker();
+    // The first request of a Worker also loads the scripts.
+    expect(await trigger("21:14:04")).toBe("ok");
+    fail(database);
+    const startMs = performance.now();
+    expect(await trigger("21:15:04")).toBe("ok");
+    expect(performance.now() - startMs).toBeLessThan(25_000);
+    expect(countRuns()).toBe(2);
+    expect(await server.command("EXISTS", KEY)).toBe(0);
+  },
+);
+
+it.concurrent("the invocation of the scheduled Worker lasts until a failed release is repeated", async (context) => {
+  const { expect } = context;
+  const { server, database, startWorker, holdWork, countRuns } = await startServices(context);
+  const finishWork = holdWork();
+  const outcome = startWorker().trigger("21:15:04");
+  await expect.poll(countRuns).toBe(1);
+  database.answer(500, 2);
+  finishWork();
+  expect(await outcome).toBe("ok");
+  expect(await server.command("EXISTS", KEY)).toBe(0);
 });
 
 it.concurrent("the scheduled Worker fails without doing the work if Redis stays down", async (context) => {

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { type RealServer, type RestServer, restServer, startServers } from "@redlatch/test-servers";
 import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
@@ -29,31 +30,47 @@ beforeEach(async () => {
   };
 });
 
+interface Route {
+  GET(request: Request): Promise<Response>;
+  /** After the move to Schedules. */
+  POST(metadata: { scheduledAt: Date }): Promise<void>;
+  test: { nowMs: number; work: Work; kept: Promise<unknown>[]; close(): Promise<void> };
+}
+
 /** Loads the printed route with this work, as a new instance of the function does. */
-async function startInstance(work: Work, edit = (code: string) => code) {
+async function loadRoute(work: Work, edit = (code: string) => code): Promise<Route> {
   // The route reads the time from its own `Date`, so that the clocks of its leases stay real.
   const additions = `
-    export const test = { nowMs: 0, work: undefined, close: () => redlock?.close() };
+    export const test = { nowMs: 0, work: undefined, kept: [], close: () => redlock?.close() };
     class Date extends globalThis.Date {
       static now = () => test.nowMs;
       constructor() { super(test.nowMs); }
     }`;
   const folder = new URL(`../../.cache/docs/cron-route-${++instances}`, import.meta.url);
-  const { GET, test } = await runBlock<{
-    GET(request: Request): Promise<Response>;
-    test: { nowMs: number; work: Work; close(): Promise<void> };
-  }>(
+  const route = await runBlock<Route>(
     `docs/${PAGE}`,
     "cron-route.ts",
     fileURLToPath(folder),
     (code) =>
-      edit(code).replace(/\/\/ Put your work here.*/, "await test.work(signal);") + additions,
+      edit(code)
+        .replace(
+          /import .* "@vercel\/functions";/,
+          "const waitUntil = (work) => test.kept.push(work);",
+        )
+        .replace(/\/\/ Put your work here.*/, "return test.work(signal);") + additions,
   );
-  test.work = work;
+  route.test.work = work;
   onTestFinished(async () => {
     database.heal();
-    await test.close();
+    await route.test.close();
   });
+  return route;
+}
+
+const startInstance = async (work: Work, edit?: (code: string) => string) =>
+  createSender(await loadRoute(work, edit));
+
+function createSender({ GET, test }: Route) {
   return async (
     time: string,
     headers: Record<string, string> = { authorization: `Bearer ${SECRET}` },
@@ -151,6 +168,30 @@ it("the cron route stops work that hangs, and releases its lock before a shorter
   expect(await server.command("EXISTS", KEY)).toBe(0);
 });
 
+const loopUntilAborted: Work = async (signal) => {
+  for (let step = 0; step < 600 && !signal.aborted; step++) await sleep(50);
+};
+
+it("the cron route throws if a loop stops at signal.aborted because its time is up", async () => {
+  const request = await startInstance(loopUntilAborted, withMaxDuration(8));
+  await expect(request("08:05:00")).rejects.toMatchObject({ name: "TimeoutError" });
+  expect(await server.command("EXISTS", KEY)).toBe(0);
+});
+
+it("the cron route throws after a lost lock, even if another route has created the Redlock", async () => {
+  const shareRedlock = (code: string) =>
+    code.replace(/let redlock.*/, "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);");
+  const request = await startInstance(() => server.command("DEL", KEY), shareRedlock);
+  await expect(request("08:05:00")).rejects.toMatchObject({ code: "LEASE_LOST" });
+});
+
+it("the cron route passes a failed release to waitUntil, which waits until the lock is free", async () => {
+  const route = await loadRoute(() => database.answer(500, 1));
+  expect(await createSender(route)("08:05:00")).toBe("200 done");
+  await Promise.all(route.test.kept);
+  expect(await server.command("EXISTS", KEY)).toBe(0);
+});
+
 it.each(["fails", "hangs"])(
   "the cron route names the outage before a shorter maxDuration if Redis %s",
   async (fault) => {
@@ -163,8 +204,35 @@ it.each(["fails", "hangs"])(
   },
 );
 
-it("the cron route does its run after a short outage", async () => {
-  const request = await startInstance(vi.fn());
+it("the cron route does its run after a short outage, and its background work ends within seconds", async () => {
+  const route = await loadRoute(vi.fn());
   database.answer(500, 6);
-  expect(await request("08:05:00")).toBe("200 done");
+  expect(await createSender(route)("08:05:00")).toBe("200 done");
+  const startMs = performance.now();
+  await Promise.all(route.test.kept);
+  expect(performance.now() - startMs).toBeLessThan(15_000);
+});
+
+// This imitates `handleSchedule`, as Vercel documents it.
+it("after the steps for Vercel Schedules, a run happens once, in whatever minutes it is delivered", async () => {
+  const steps = readSection(PAGE, "Moving to Vercel Schedules");
+  const [, opening] = /replace `GET` with `(.+?) … \}\)`/.exec(steps)!;
+  const [, run] = /Set `run` to `(.+?)`/.exec(steps)!;
+  const work = vi.fn();
+  const { POST, test } = await loadRoute(work, (code) =>
+    code
+      .replace(/export async function GET.*/, `const handleSchedule = (it) => it;\n${opening}`)
+      .replace(/const run = .*/, `const run = ${run};`)
+      .replace(/const given = .*?status: 401 \}\);/s, "")
+      .replace(/return new Response\(outcome\);\n\}/, "});"),
+  );
+  for (const [due, delivered, runs] of [
+    ["08:00", "08:03:10", 1],
+    ["08:00", "08:14:50", 1],
+    ["08:15", "08:15:05", 2],
+  ] as const) {
+    test.nowMs = Date.parse(`2027-01-01T${delivered}Z`);
+    await POST({ scheduledAt: new Date(`2027-01-01T${due}Z`) });
+    expect(work).toHaveBeenCalledTimes(runs);
+  }
 });

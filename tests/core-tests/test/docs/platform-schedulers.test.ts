@@ -35,7 +35,7 @@ describe.each(["Cloudflare Workers", "Vercel Cron", "Deno.cron", "Nitro"])(
 );
 
 it("with the guide's row for Bun.cron, a run happens once if it starts early, or less than 30 seconds late", async () => {
-  expect(GUIDE).toContain("a delay of only 30 seconds");
+  expect(GUIDE).toContain("starts 30 seconds late or more");
   const times = ["08:05:00", "08:05:59.998", "08:06:00.020", "08:06:29", "08:06:30"];
   const ran = await deliver(readRunByRow("Bun.cron"), ...times);
   expect(ran).toEqual(["08:05:00", "08:05:59.998", "08:06:30"]);
@@ -72,6 +72,13 @@ it.each([
   const handler = createHandler(name);
   const ran: boolean[] = [];
   for (const time of DUE_TIMES) ran.push((await handler(toEvent(time))).ran);
+  expect(ran).toEqual([true, false, true]);
+});
+
+it("with the guide's row for Vercel Schedules, a run that is delivered twice happens once", async () => {
+  const handler = createHandler("Vercel Schedules");
+  const ran: boolean[] = [];
+  for (const time of DUE_TIMES) ran.push((await handler({ scheduledAt: new Date(time) })).ran);
   expect(ran).toEqual([true, false, true]);
 });
 

@@ -1,0 +1,104 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { fileURLToPath } from "node:url";
+import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
+import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
+import { beforeEach, expect, it, vi } from "vitest";
+import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
+import { runBlock } from "./run-block.ts";
+
+// The serverless examples must not report success for work that ran out of time or lost its lock.
+
+disconnectClientsAfterAll();
+
+type Work = (signal: AbortSignal) => unknown;
+
+const VERCEL = "docs/serverless/vercel-functions.md";
+const LAMBDA = "docs/serverless/aws-lambda.md";
+
+let server: RealServer;
+let instances = 0;
+
+beforeEach(async () => {
+  const pool = await startServers(1);
+  server = pool.servers[0]!;
+  const database = await restServer(server);
+  vi.stubEnv("UPSTASH_REDIS_REST_URL", database.url);
+  vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", database.token);
+  vi.stubEnv("REDIS_URL", server.url);
+  vi.stubEnv("REDIS_URLS", server.url);
+  return async () => {
+    vi.unstubAllEnvs();
+    await database.stop();
+    await pool.stop();
+  };
+});
+
+/** Loads a printed example, whose work is `test.work`. */
+function load<Module>(page: string, name: string, edit = (code: string) => code) {
+  const folder = new URL(`../../.cache/docs/unfinished-work-${++instances}`, import.meta.url);
+  const addWork = (code: string) =>
+    edit(code)
+      .replace('async () => "the report"', "(lease) => test.work(lease.signal)")
+      .replace(/(buildReport|renderInvoice)\((record, )?lease\.signal\)/, "test.work(lease.signal)")
+      .concat("\nexport const test = { work() {} };");
+  return runBlock<Module & { test: { work: Work } }>(page, name, fileURLToPath(folder), addWork);
+}
+
+const loopUntilAborted: Work = async (signal) => {
+  for (let step = 0; step < 600 && !signal.aborted; step++) await sleep(50);
+  return "half of it";
+};
+
+const loseLock: Work = () => server.command("FLUSHALL");
+
+interface Route {
+  POST(request: Request): Promise<Response>;
+}
+
+const createRequest = () => new Request("http://127.0.0.1/api/report", { method: "POST" });
+
+it("the Vercel route responds with 504 if a loop stops at signal.aborted because its time is up", async () => {
+  const { POST, test } = await load<Route>(VERCEL, "route.ts", (code) =>
+    code.replace(/maxDuration = \d+/, "maxDuration = 8"),
+  );
+  test.work = vi.fn(loopUntilAborted);
+  expect((await POST(createRequest())).status).toBe(504);
+  expect(test.work).toHaveBeenCalledOnce();
+  expect(await server.command("EXISTS", "lock:report:daily")).toBe(0);
+});
+
+it.each(["report-route.ts", "route.ts"])(
+  "Vercel's %s throws after a lost lock, even if another route has created the Redlock",
+  async (name) => {
+    const { POST, test } = await load<Route>(VERCEL, name, (code) =>
+      code.replace(/let redlock.*/, "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);"),
+    );
+    test.work = loseLock;
+    await expect(POST(createRequest())).rejects.toMatchObject({ code: "LEASE_LOST" });
+  },
+);
+
+it("the first Lambda function throws after a lost lock", async () => {
+  const { handler, test } = await load<{ handler(): Promise<unknown> }>(LAMBDA, "report-lambda.ts");
+  await expect.poll(handler).toMatchObject({ ran: true });
+  test.work = loseLock;
+  await expect(handler()).rejects.toMatchObject({ code: "LEASE_LOST" });
+});
+
+it.each([
+  ["runs out of time", loopUntilAborted, { name: "TimeoutError" }],
+  ["loses its lock", loseLock, { code: "LEASE_LOST" }],
+])("the Lambda recipe gives a message back to SQS if its work %s", async (_, work, error) => {
+  using errors = vi.spyOn(console, "error").mockReturnValue();
+  const { handler, test } = await load<{
+    handler(event: SQSEvent, context: Context): Promise<SQSBatchResponse>;
+  }>(LAMBDA, "lambda.ts");
+  const event = { Records: [{ messageId: "message", body: "invoice" }] } as SQSEvent;
+  const context = { getRemainingTimeInMillis: () => 5_000 } as Context;
+  const render = async () => (await handler(event, context)).batchItemFailures;
+  await expect.poll(render).toEqual([]);
+  test.work = vi.fn(work);
+  expect(await render()).toEqual([{ itemIdentifier: "message" }]);
+  expect(test.work).toHaveBeenCalledOnce();
+  expect(errors).toHaveBeenLastCalledWith("message", expect.objectContaining(error));
+});
