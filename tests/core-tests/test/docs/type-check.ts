@@ -17,11 +17,15 @@ const USER_OPTIONS: ts.CompilerOptions = {
   allowImportingTsExtensions: true,
 };
 
-/** What a document's code needs beside: types of packages, decorators. */
-export type Compilation = Pick<
-  ts.CompilerOptions,
-  "types" | "experimentalDecorators" | "emitDecoratorMetadata"
->;
+/** What differs from these options, such as the types of packages, or decorators. */
+export type Compilation = ts.CompilerOptions;
+
+/** As in the tsconfig.json that NestJS 10 and `next build` generate. */
+export const WITHOUT_STRICT: Compilation = {
+  strict: false,
+  exactOptionalPropertyTypes: false,
+  noUncheckedIndexedAccess: false,
+};
 
 /**
  * Compiles each block as a module of its own, which lies in `folder` as far as imports go. `sources` says
