@@ -25,7 +25,8 @@ function startInvocation(wrapClock = (clock: Clock) => clock) {
     waitUntil: (promise) => void kept.push(promise),
   });
   redlock.on("nodeFailed", () => {});
-  setup.quietAfterMs = 2 * TTL_MS;
+  // The undo of a scheduled run is repeated for an hour.
+  setup.quietAfterMs = 2 * 3_600_000;
   /** Resolves with how much longer the platform keeps the invocation open. */
   async function finish(): Promise<number> {
     const startMs = setup.clock.now;
