@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { type Lease, type Redlock, runScheduled } from "@redlatch/core";
 import { expect, it, vi } from "vitest";
 import { runBlock } from "../docs/run-block.ts";
@@ -5,10 +6,12 @@ import { ContestedLock, TTL_MS } from "./contested-lock.ts";
 import { readSection } from "./manual.ts";
 
 const STEPS = readSection("operations.md", "Changing the servers");
+/** Other test files write the same block to the default folder, perhaps while this one imports it. */
+const FOLDER = fileURLToPath(new URL("../../.cache/docs/changing-the-prefix", import.meta.url));
 
 const { lockOnBoth } = await runBlock<{
   lockOnBoth(old: Redlock, next: Redlock, resource: string, work: () => unknown): Promise<unknown>;
-}>("docs/operations.md", "lock-on-both.ts");
+}>("docs/operations.md", "lock-on-both.ts", FOLDER);
 
 const OLD = { keyPrefix: "lock:" };
 const NEW = { keyPrefix: "lock2:" };
