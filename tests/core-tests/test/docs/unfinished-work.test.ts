@@ -40,7 +40,7 @@ function load<Module>(page: string, name: string, edit = (code: string) => code)
     edit(code)
       .replace('async () => "the report"', "(lease) => test.work(lease.signal)")
       .replace(/(buildReport|renderInvoice)\((record, )?lease\.signal\)/, "test.work(lease.signal)")
-      .concat("\nexport const test = { work() {} };");
+      .concat("\nexport const test = { work: () => 0 };");
   return runBlock<Module & { test: { work: Work } }>(page, name, fileURLToPath(folder), addWork);
 }
 
@@ -73,6 +73,7 @@ it.each(["report-route.ts", "route.ts"])(
     const { POST, test } = await load<Route>(VERCEL, name, (code) =>
       code.replace(/let redlock.*/, "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);"),
     );
+    await expect.poll(async () => (await POST(createRequest())).status).toBe(200);
     test.work = loseLock;
     await expect(POST(createRequest())).rejects.toMatchObject({ code: "LEASE_LOST" });
   },

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, it } from "vitest";
-import { readProgram } from "../../src/documents.ts";
+import { readDocument, readProgram } from "../../src/documents.ts";
 import { useProjects } from "../../src/projects.ts";
 import { run, runLines } from "../../src/run.ts";
 
@@ -33,7 +33,7 @@ it("outside Next.js, Vercel finds the time limit of a route only with the manual
   const project = createFolder();
   const packages = "@upstash/redis @vercel/functions @vercel/node @vercel/build-utils @types/node";
   await runLines(project, `npm init --yes\nnpm install ${archive} ${packages}`);
-  const lines = readProgram(PAGE, "max-duration.ts");
+  const [lines] = /export const config = .*\n.*\n/.exec(readDocument(PAGE))!;
   const replaceLimit = (route: string, replacement: string) =>
     readProgram(PAGE, route).replace(/export const maxDuration = \d+;/, replacement);
   const files = {
