@@ -3,6 +3,7 @@ import {
   once,
   ReadWriteLock,
   type Redlock,
+  releaseByOwner,
   runScheduled,
   Semaphore,
   tryAcquireOrExtendByOwner,
@@ -119,6 +120,24 @@ it("waitUntil waits for the release of a held lock through an outage of a minute
   expect(await finish()).toBeLessThan(TTL_MS / 2);
   expect(setup.keys()).toEqual([]);
 });
+
+it.each([
+  { outageWaitMs: 0, outcome: "unreachable", keys: 1 },
+  { outageWaitMs: 5_000, outcome: "released", keys: 0 },
+])(
+  "after a failed request, releaseByOwner with an outageWaitMs of $outageWaitMs leaves $keys keys when waitUntil resolves",
+  async ({ outageWaitMs, outcome, keys }) => {
+    const { setup, redlock, finish } = startInvocation();
+    const options = { owner: "tab", ttlMs: TTL_MS };
+    await setup.run(tryAcquireOrExtendByOwner(redlock, "a", options));
+    setup.node(0).fault = first(1, failed);
+    const releasing = releaseByOwner(redlock, "a", { ...options, outageWaitMs });
+    expect(await setup.run(releasing)).toBe(outcome);
+    await finish();
+    expect(setup.keys()).toHaveLength(keys);
+    await setup.clock.advance(TTL_MS + 1);
+  },
+);
 
 it("waitUntil does not wait after a call that found the lock taken", async () => {
   const { setup, redlock, finish } = startInvocation();
