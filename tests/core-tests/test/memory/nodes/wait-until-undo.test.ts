@@ -130,7 +130,9 @@ it.each([
     const { setup, redlock, finish } = startInvocation();
     const options = { owner: "tab", ttlMs: TTL_MS };
     await setup.run(tryAcquireOrExtendByOwner(redlock, "a", options));
-    setup.node(0).fault = first(1, failed);
+    // The first request only reads. Only a deletion is retried in the background.
+    let requests = 0;
+    setup.node(0).fault = (sent, execute) => (++requests === 2 ? failed(sent, execute) : execute());
     const releasing = releaseByOwner(redlock, "a", { ...options, outageWaitMs });
     expect(await setup.run(releasing)).toBe(outcome);
     await finish();
