@@ -36,6 +36,8 @@ const COMMITS = {
   "added-scheduled-jobs": "c3ae5a77e21ab47bce8e8da27003090dcbae45ad",
   /** Version 0.7.1: warnings of a repeated run and of a `waitUntil` that throws, and `@LockedCron` under Sentry. */
   "warned-of-repeated-runs": "958bf4970e91de285e64552187ec3ef6ab68f33e",
+  /** Version 0.7.2: a limit on how long `waitUntil` waits for the undo of a failed attempt. */
+  "limited-wait-for-undo": "4c6989508a4f47eb83ea0432013b7b21453e1e48",
 };
 
 export type Release = keyof typeof COMMITS;
