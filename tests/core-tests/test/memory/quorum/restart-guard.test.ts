@@ -126,6 +126,32 @@ it.each([
   },
 );
 
+// With fencing, a quarantine lasts at least 30 seconds, so the TTLs lie on both sides of that.
+it.each([
+  { maxTtlMs: 10_000, fencing: false, quarantineMs: 10_000 },
+  { maxTtlMs: 60_000, fencing: false, quarantineMs: 60_000 },
+  { maxTtlMs: 10_000, fencing: true, quarantineMs: 30_000 },
+  { maxTtlMs: 60_000, fencing: true, quarantineMs: 60_000 },
+])(
+  "no other process gets a lock for $quarantineMs ms after a majority has forgotten it (maxTtlMs: $maxTtlMs, fencing: $fencing)",
+  async ({ maxTtlMs, fencing, quarantineMs }) => {
+    const setup = createSetup(3);
+    setup.quietAfterMs += maxTtlMs;
+    const options = { fencing, ttlMs: maxTtlMs, restartGuard: { maxTtlMs } };
+    const holder = await guarded(setup, options);
+    const rival = setup.redlock(options);
+    const lease = await setup.run(holder.acquire("a"));
+    for (const { memory } of setup.nodes.slice(0, 2)) memory.restart();
+    for (let elapsedMs = 0; elapsedMs < quarantineMs; elapsedMs += 1_000) {
+      expect(lease.isHeld()).toBe(elapsedMs < maxTtlMs);
+      expect(await isFree(setup, rival), `after ${elapsedMs} ms`).toBe(false);
+      await setup.clock.advance(1_000);
+    }
+    expect(lease.isHeld()).toBe(false);
+    expect(await isFree(setup, rival)).toBe(true);
+  },
+);
+
 it("a node that restarts in quarantine begins its quarantine again", async () => {
   const setup = createSetup(1);
   const redlock = await guarded(setup);
