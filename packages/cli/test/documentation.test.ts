@@ -32,3 +32,12 @@ it.each(commandLines)("redlatch understands an example of its documentation: %s"
   await run(line.split(/ +/), terminal);
   expect(terminal.text()).toMatch(/^error: (which Redis servers\?|--nodes-file: ENOENT)/);
 });
+
+it.each(["demo", "doctor", "elect", "list", "release", "run", "status", "watch"])(
+  "the examples of %s --help have no single quotes, which Windows' cmd does not remove",
+  async (command) => {
+    const [, examples] = (await helpOf(command)).split("\nExamples:\n");
+    expect(examples).toContain(`redlatch ${command}`);
+    expect(examples).not.toContain("'");
+  },
+);

@@ -61,7 +61,7 @@ Variables for the command:
 Examples:
   redlatch run nightly-backup -- ./backup.sh --full
   redlatch run --held-exit-code 0 --min-hold 30s report -- node report.js    # for cron
-  redlatch run --wait 10m deploy -- sh -c 'git pull && make deploy'`;
+  redlatch run --wait 10m deploy -- sh -c "git pull && make deploy"`;
 
 /** `redlatch run` runs a command if nobody else runs it under the same lock. */
 export function runCommand(
