@@ -131,6 +131,29 @@ it("another process overtakes a call that waits behind a waiting call of its own
   expect(await runCalls([holder, a, a, b])).toEqual([1, 2, 4, 3]);
 });
 
+/** During a hold, process A queues six calls together, and then B asks. B's commands take `extraMs` longer. */
+function runBacklog(setup: (typeof SETUPS)[number], extraMs: number): Promise<number[]> {
+  const { deployment, createProcess, runCalls } = setUp(setup);
+  const delay = (node: RedisNode): RedisNode => ({
+    ...node,
+    send: (...args) => deployment.sleep(extraMs).then(() => node.send(...args)),
+  });
+  const [holder, a] = [lock(createProcess()), lock(createProcess())];
+  const b = lock(createProcess({}, delay));
+  const queued: RunLocked = (work) => deployment.sleep(100).then(() => a(work));
+  const later: RunLocked = (work) => deployment.sleep(1_000).then(() => b(work));
+  return runCalls([holder, ...Array<RunLocked>(6).fill(queued), later], { gapMs: 0, holdMs: 400 });
+}
+
+it.each(SETUPS)("a later call can wait for another process's whole backlog: %j", async (setup) => {
+  expect(await runBacklog(setup, 2)).toEqual(EIGHT);
+});
+
+it("a later call overtakes a backlog if its attempt is the first to arrive after a release", async () => {
+  const order = await runBacklog({ servers: 1, canSubscribe: true }, 0);
+  expect(order).toEqual([1, 2, 8, 3, 4, 5, 6, 7]);
+});
+
 it("a lighter call of another process overtakes a heavy call that waits for its own process", async () => {
   const { createProcess, runCalls } = setUp();
   const heavy = permits(new Semaphore(createProcess(), "a", 3), 2);
