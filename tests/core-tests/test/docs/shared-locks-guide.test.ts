@@ -1,4 +1,4 @@
-import { FenceGate, type Redlock } from "@redlatch/core";
+import { FenceGate, type Redlock, Semaphore } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { runBlock } from "./run-block.ts";
@@ -26,6 +26,35 @@ it("the rate limit lets all processes together begin five calls a second, and no
   // A round trip may vary.
   expect(Math.min(...spansMs)).toBeGreaterThan(998);
   expect(startsMs.at(-1)).toBeLessThan(5_000);
+});
+
+/** Nests a limit of two concurrent calls and one of five calls a second. Returns the most starts in one second. */
+async function measurePeakRate(inside: "rate" | "slots"): Promise<number> {
+  const deployment = new Deployment(1);
+  const redlock = deployment.redlock({ waitMs: 60_000 });
+  const slots = new Semaphore(redlock, "slots", 2);
+  const rate = new Semaphore(redlock, "rate", 5, { minHoldMs: 1_000 });
+  const [outer, inner] = inside === "rate" ? [slots, rate] : [rate, slots];
+  const startsMs: number[] = [];
+  const send = () => {
+    startsMs.push(deployment.clock.now);
+    // The first two calls are slow, so the others pile up behind them.
+    return deployment.sleep(startsMs.length <= 2 ? 2_000 : 10);
+  };
+  const calls = Array.from({ length: 20 }, () => outer.using(() => inner.using(send)));
+  await deployment.run(Promise.all(calls));
+  // A round trip may vary.
+  const countFrom = (fromMs: number) =>
+    startsMs.filter((startMs) => startMs >= fromMs && startMs < fromMs + 998).length;
+  return Math.max(...startsMs.map(countFrom));
+}
+
+it("a rate limit inside a concurrency limit lets five calls begin in a second, and no more", async () => {
+  expect(await measurePeakRate("rate")).toBe(5);
+});
+
+it("control: a rate limit outside a concurrency limit lets a burst exceed the rate", async () => {
+  expect(await measurePeakRate("slots")).toBeGreaterThan(5);
 });
 
 it("the example with fencing lets the resource refuse a late write under a permit that another holder has had", async () => {
