@@ -125,6 +125,16 @@ it("the proxy cuts all connections and accepts new ones", async () => {
   expect(await ask(await connect(), "PING")).toBe("+PONG");
 });
 
+it("the proxy resets a forgotten connection at its next request, which the server never gets", async () => {
+  const socket = await connect();
+  await ask(socket, "PING");
+  proxy.forget();
+  expect(await ask(await connect(), "PING")).toBe("+PONG");
+  expect(proxy.connections).toBe(2);
+  expect(await ask(socket, "INCR counter")).toBe("closed");
+  expect(await counter()).toBeNull();
+});
+
 it("the proxy swallows the reply of an executed request and cuts the connection, as often as requested", async () => {
   proxy.dropReplies(2);
   expect(await ask(await connect(), "INCR counter")).toBe("closed");

@@ -16,6 +16,7 @@ export class ProxyConnection {
   readonly #client: Socket;
   readonly #server: Socket;
   readonly #faults: ProxyFaults;
+  #isForgotten = false;
 
   constructor(client: Socket, server: Socket, faults: ProxyFaults) {
     this.#client = client;
@@ -24,7 +25,7 @@ export class ProxyConnection {
     const bytesPerSecond = () => faults.bytesPerSecond;
     const requests = new Lane(server, () => faults.requestDelayMs, bytesPerSecond);
     const replies = new Lane(client, () => faults.replyDelayMs, bytesPerSecond);
-    client.on("data", (chunk) => requests.forward(chunk));
+    client.on("data", (chunk) => (this.#isForgotten ? this.cut() : requests.forward(chunk)));
     server.on("data", (chunk) => (this.#dropsReply() ? this.cut() : replies.forward(chunk)));
     client.on("end", () => requests.end());
     server.on("end", () => replies.end());
@@ -37,6 +38,10 @@ export class ProxyConnection {
   cut(): void {
     this.#client.resetAndDestroy();
     this.#server.resetAndDestroy();
+  }
+
+  forget(): void {
+    this.#isForgotten = true;
   }
 
   pause(): void {

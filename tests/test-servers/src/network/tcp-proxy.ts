@@ -37,6 +37,8 @@ export interface TcpProxy extends AsyncDisposable {
   throttle(bytesPerSecond: number): void;
   /** Resets all connections. New ones are accepted. */
   cut(): void;
+  /** Resets each open connection when its driver next sends data, like a NAT that has forgotten it. New ones work. */
+  forget(): void;
   /**
    * `count` times: forwards the request, drops the reply and cuts the connection. So the server has executed the
    * command, and the driver cannot know. Replies to a driver's greeting count too, so let the driver connect first.
@@ -103,6 +105,10 @@ class FaultProxy implements TcpProxy {
     for (const connection of this.#connections) connection.cut();
   }
 
+  forget(): void {
+    for (const connection of this.#connections) connection.forget();
+  }
+
   dropReplies(count: number): void {
     this.#faults.repliesToDrop = count;
   }
@@ -156,7 +162,8 @@ class FaultProxy implements TcpProxy {
   }
 
   #accept(client: Socket): void {
-    const server = createConnection({ ...this.#target, noDelay: true });
+    const { host, port } = this.#target;
+    const server = createConnection({ host, port, noDelay: true });
     const connection = new ProxyConnection(client, server, this.#faults);
     this.#connections.add(connection);
     client.once("close", () => this.#connections.delete(connection));
