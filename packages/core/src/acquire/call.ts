@@ -32,7 +32,7 @@ export abstract class Call {
   failedAttempts = 0;
   /** Whether the next attempt waits for slow nodes until their timeout, if the others split the vote. */
   waitsForSlowNodes = false;
-  #hasLostConnections = false;
+  #disconnects = 0;
   readonly #place: Place | undefined;
 
   constructor(
@@ -122,13 +122,14 @@ export abstract class Call {
   }
 
   /**
-   * Returns whether the call has lost its connections for the first time, as when the server has closed them while the
-   * process was frozen. Then it retries immediately.
+   * Returns whether the call has lost its connections and may retry immediately. That helps if the server closed them
+   * while the process was frozen, or if a proxy has forgotten them.
    */
   #noteLostConnections({ isInterrupted }: FailedAttempt): boolean {
-    if (!isInterrupted || this.#hasLostConnections) return false;
-    this.#hasLostConnections = true;
-    return this.wait.leftMs() > 0;
+    if (!isInterrupted) return false;
+    this.#disconnects++;
+    const { retriesAfterDisconnect = 1 } = this.engine.nodeGroup.platform;
+    return this.#disconnects <= retriesAfterDisconnect && this.wait.leftMs() > 0;
   }
 
   /** Lets the kind of lock choose what to ask for next. Returns whether that follows immediately. */

@@ -70,8 +70,8 @@ export interface RedisNode {
    * the core:
    *
    * - `code: "NOT_SENT"`: the command was certainly not executed and never will be. The core sends no release for it.
-   * - `isConnectionLost: true`: the connection ended before the answer, and the next command opens a new one. A call
-   *   that has time left tries once more at once.
+   * - `isConnectionLost: true`: the connection ended before the answer, and the next command opens a new one. An
+   *   acquisition that has time left retries immediately: up to twice, or once in a Cloudflare Worker.
    * - `hasRun: true`: the server has executed the command, but its reply must not count. One release is enough then.
    */
   send(command: Command, options: SendOptions): Promise<unknown>;

@@ -1,5 +1,5 @@
 import { Semaphore } from "@redlatch/core";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { type Fault, first, late, only, refused, slowReply } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
@@ -21,7 +21,7 @@ const tokensSent = (setup: TestSetup) =>
     .map(({ command }) => command.find((part) => /^t\d+$/.test(part)));
 
 it.each([1, 3])(
-  "tryAcquire attempts once more with a new token if %i nodes lose their connections",
+  "tryAcquire attempts again with a new token if %i nodes lose their connections",
   async (nodes) => {
     const setup = createSetup(nodes);
     onAllNodes(setup, () => only("acquire", first(1, interrupted)));
@@ -47,7 +47,52 @@ it("tryAcquire still finds the real holder after it has lost its connection", as
   expect(await setup.run(setup.redlock().tryAcquire("a"))).toBeNull();
 });
 
-it("tryAcquire fails if it loses its connection a second time", async () => {
+it.each([1, 3])(
+  "tryAcquire gets the lock at its third attempt if %i nodes lose their connections twice",
+  async (nodes) => {
+    const setup = createSetup(nodes);
+    onAllNodes(setup, () => only("acquire", first(2, interrupted)));
+    const lease = await setup.run(setup.redlock().tryAcquire("a"));
+    expect(setup.values()).toEqual(Array(nodes).fill("t3"));
+    await setup.release(lease);
+  },
+);
+
+it("an undo that loses its connection and then finds no key does not cost an attempt", async () => {
+  const setup = createSetup(1);
+  setup.node(0).fault = first(2, lostConnection);
+  await setup.release(await setup.run(setup.redlock().tryAcquire("a")));
+  expect(tokensSent(setup)).toEqual(["t1", "t2"]);
+});
+
+it("tryUsing does not skip its work if its third attempt meets the key of its first", async () => {
+  const setup = createSetup(1);
+  const faults = [interrupted, lostConnection, lostConnection];
+  setup.node(0).fault = (sent, execute) => (faults.shift() ?? execute)(sent, execute);
+  const error = await setup.failure(setup.redlock().tryUsing("a", () => {}));
+  expect(error).toMatchObject({ message: expect.stringContaining("could not be released yet") });
+  await setup.clock.advance(1_000);
+});
+
+it("tryAcquire fails if it loses its connection a third time", async () => {
+  const setup = createSetup(1);
+  onAllNodes(setup, () => only("acquire", interrupted));
+  const error = await setup.failure(setup.redlock().tryAcquire("a"));
+  expect(error).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+  expect(tokensSent(setup)).toEqual(["t1", "t2", "t3"]);
+});
+
+it("tryAcquire does not attempt again after one nodeTimeoutMs", async () => {
+  const setup = createSetup(1);
+  const slow = late(setup.clock, 300);
+  setup.node(0).fault = only("acquire", (sent) => slow(sent, lostConnection));
+  await setup.failure(setup.redlock({ nodeTimeoutMs: 500 }).tryAcquire("a"));
+  expect(tokensSent(setup)).toEqual(["t1", "t2"]);
+});
+
+it("in a Worker, tryAcquire fails if it loses its connection a second time", async () => {
+  vi.stubGlobal("WebSocketPair", class {});
+  onTestFinished(() => void vi.unstubAllGlobals());
   const setup = createSetup(1);
   onAllNodes(setup, () => only("acquire", interrupted));
   const error = await setup.failure(setup.redlock().tryAcquire("a"));
