@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { Redlock, Semaphore, tryAcquireOrExtendByOwner } from "@redlatch/core";
+import { Redlock, tryAcquireOrExtendByOwner } from "@redlatch/core";
 import { type RealServer, startServers, tcpProxy } from "@redlatch/test-servers";
 import { Redis } from "@upstash/redis";
 import { beforeAll, expect, it, onTestFinished } from "vitest";
@@ -25,7 +25,6 @@ async function setUp() {
   onTestFinished(() => redlock.close({ graceMs: 0 }));
   redlock.on("nodeFailed", () => {});
   await redlock.using("warm-up", () => {});
-  await new Semaphore(redlock, "warm-up", 2).using(() => {});
   // A connection becomes idle in the turn of the event loop after its response.
   await sleep(10);
   expect(proxy.connections).toBeGreaterThanOrEqual(2);
@@ -39,8 +38,6 @@ const CALLS: Record<string, (redlock: Redlock, name: string) => Promise<boolean>
   tryAcquire: async (redlock, name) => (await redlock.tryAcquire(name)) !== null,
   tryAcquireOrExtendByOwner: (redlock, name) =>
     tryAcquireOrExtendByOwner(redlock, name, { owner: "tab", ttlMs }),
-  "a semaphore's tryUsing": async (redlock, name) =>
-    (await new Semaphore(redlock, name, 2).tryUsing(() => {})).ran,
 };
 
 it.each(Object.entries(CALLS))(

@@ -16,7 +16,7 @@ it.concurrent("a Worker's tryUsing makes two attempts if its database refuses co
   expect(result).toMatchObject({ code: "QUORUM_UNREACHABLE", attempts: 2 });
 });
 
-it.concurrent("a Worker that waits four seconds for an outage uses most or all of the free plan's 50 requests", async ({
+it.concurrent("a Worker that waits four seconds for an outage sends more than 30 of the free plan's 50 requests", async ({
   expect,
 }) => {
   expect(await tryRefusingDatabase({ outageWaitMs: 4_000 })).toMatchObject({
