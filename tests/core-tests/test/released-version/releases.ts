@@ -38,6 +38,8 @@ const COMMITS = {
   "warned-of-repeated-runs": "958bf4970e91de285e64552187ec3ef6ab68f33e",
   /** Version 0.7.2: a limit on how long `waitUntil` waits for the undo of a failed attempt. */
   "limited-wait-for-undo": "4c6989508a4f47eb83ea0432013b7b21453e1e48",
+  /** Version 0.7.3: a second retry after a lost connection, except in Workers. */
+  "added-second-retry": "86dacdd3557762a20f8052c6e2c2f1ec2f0a1cb2",
 };
 
 export type Release = keyof typeof COMMITS;
