@@ -58,6 +58,15 @@ it("release without a terminal needs a token or --force, which deletes any key",
   await pollUntil("the key is gone", async () => (await verdict("job")) === "free");
 });
 
+it("release --force deletes a key that is left on one server of three, although the lock is free", async () => {
+  const server = locks.servers[0]!;
+  await server.command("SET", "lock:leftover", "no lock");
+  expect(await verdict("leftover")).toBe("free");
+  const { said, closed } = release("leftover", "--force");
+  expect(await closed, said.stderr).toEqual([0, null]);
+  await expect.poll(() => server.command("EXISTS", "lock:leftover")).toBe(0);
+});
+
 it("release asks for the name of one permit if the name is that of a semaphore", async () => {
   const lease = await new Semaphore(locks.redlock, "api", 3).acquire({ ttlMs: 600_000 });
   const [permit] = lease.resources as [string];
