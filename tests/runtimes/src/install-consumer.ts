@@ -31,7 +31,7 @@ export default function installConsumer(): void {
   rmSync(consumer, { recursive: true, force: true });
   mkdirSync(modules, { recursive: true });
   installPackages();
-  linkAll(DRIVERS, here);
+  linkAll([...DRIVERS, ...FRAMEWORKS], here);
   writeFileSync(
     join(consumer, "package.json"),
     JSON.stringify({ name: "consumer", type: "module" }),
@@ -75,6 +75,7 @@ const QUIET = ["--output-logs=errors-only", "--no-update-notifier"];
 
 /** Packages that users install in addition to ours. */
 const DRIVERS = ["@types/bun", "@upstash/redis", "@valkey/valkey-glide", "ioredis", "redis"];
+const FRAMEWORKS = ["express", "fastify"];
 
 /** Lists the scoped packages that are tested: the dependencies of this package. */
 function listScopedPackages(): Manifest[] {
