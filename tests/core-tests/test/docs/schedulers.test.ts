@@ -2,7 +2,7 @@ import { Redlock, runScheduled } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
 import { CronJob } from "cron";
 import { Cron } from "croner";
-import { schedule } from "node-cron";
+import { schedule, shutdown } from "node-cron";
 import { scheduleJob } from "node-schedule";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readSection } from "../procedures/manual.ts";
@@ -189,3 +189,38 @@ it("the guide's row for cron throws under runOnInit, and works with fireOnTick",
   expect(errorHandler).toHaveBeenCalledExactlyOnceWith(expect.any(ReferenceError));
   expect(start).toHaveBeenCalledExactlyOnceWith(expect.any(Date));
 });
+
+it.each([
+  { awaited: "the pending calls", outcome: "finished" },
+  { awaited: "only stop()", outcome: "CLOSED" },
+  { awaited: "only shutdown()", outcome: "CLOSED" },
+])(
+  "if a process awaits $awaited before it drains, a long job of node-cron with a second lock ends as $outcome",
+  async ({ awaited, outcome }) => {
+    useFakeTime(EVENING);
+    const redlock = new Redlock([memoryNode()]);
+    const outcomes: string[] = [];
+    async function work() {
+      await new Promise((resolve) => setTimeout(resolve, 3_000));
+      outcomes.push(await redlock.using("second", () => "finished").catch(({ code }) => code));
+    }
+    const calls: Promise<unknown>[] = [];
+    const task = schedule("* * * * * *", ({ date }) => {
+      const call = runScheduled(redlock, "job", date, work);
+      calls.push(call);
+      return call;
+    });
+    onTestFinished(() => task.destroy());
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(await calls[1]).toEqual({ ran: false, reason: "overlap" });
+
+    async function stop() {
+      if (awaited === "only shutdown()") await shutdown();
+      else await task.stop();
+      if (awaited === "the pending calls") await Promise.allSettled(calls);
+      await redlock.close({ drain: true });
+    }
+    await Promise.all([stop(), vi.advanceTimersByTimeAsync(5_000)]);
+    expect(outcomes).toEqual([outcome]);
+  },
+);
