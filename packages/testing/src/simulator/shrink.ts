@@ -3,7 +3,7 @@ import { type SimulationOptions, type SimulationResult, simulate } from "./simul
 
 /**
  * Searches for a short list of faults that breaks the same promise. Leaves out halves of the faults, then quarters and
- * so on, and finally single ones. Resolves with the simulation of the shortest list.
+ * so on, and finally single ones until each is needed. Resolves with the simulation of the shortest list.
  *
  * @param options - The options that led to `result`. If your section or program has a state, pass a function that
  * returns new options for each simulation.
@@ -35,11 +35,21 @@ export async function shrink(
     smallest = tried as SimulationResult;
     return true;
   };
-  for (let size = Math.ceil(result.faults.length / 2); size >= 1; size = Math.floor(size / 2)) {
+  const removeGroups = async (size: number): Promise<void> => {
     for (let from = 0; from < smallest.faults.length; ) {
-      if (!(await without(from, size))) from += size;
+      const isRemoved = await without(from, size);
+      if (!isRemoved) from += size;
     }
+  };
+  for (let size = Math.ceil(result.faults.length / 2); size > 1; size = Math.floor(size / 2)) {
+    await removeGroups(size);
   }
+  // Leaving out a fault can make one needless that was tried before it.
+  let previous: SimulationResult;
+  do {
+    previous = smallest;
+    await removeGroups(1);
+  } while (smallest !== previous);
   return smallest;
 }
 
