@@ -7,6 +7,12 @@ import type { AttemptRecord } from "./shared-attempts.ts";
 import type { Succession } from "./streak.ts";
 
 /**
+ * How many tickets a batch of calls skips after its first call. That leaves room for earlier calls in the holder's
+ * process, which draw their ticket only after its release (docs/why/decisions/local-queue.md).
+ */
+const SKIPPED_TICKETS = 8;
+
+/**
  * The calls of one Redlock wait in a queue for each resource, first in, first out. While the lock is taken, only the first
  * one competes with other processes. A call uses this class through its `Turn`, and a semaphore through its `Limit`.
  * `precedence.ts` has the rules.
@@ -43,10 +49,12 @@ export class LocalQueue {
   }
 
   /** Gives a ticket to the calls that wait behind `entry` without one. */
-  giveTicket({ primitive: { queues } }: QueueEntry, ticket: number): void {
+  giveTicket(entry: QueueEntry, ticket: number): void {
+    const { queues } = entry.primitive;
     const queue = queues.length === 1 ? this.#queues.get(queues[0] as string) : undefined;
     if (!queue?.arrival) return;
-    queue.arrival.ticket = ticket;
+    const isFirstOfBatch = entry.arrival === undefined;
+    queue.arrival.ticket = isFirstOfBatch ? ticket + SKIPPED_TICKETS : ticket;
     queue.arrival = undefined;
   }
 

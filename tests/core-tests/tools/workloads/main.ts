@@ -8,6 +8,7 @@ import {
   releasesSince,
 } from "../../test/released-version/releases.ts";
 import { type Figures, measure } from "./measure.ts";
+import { BATCHES } from "./rows/batches.ts";
 import { BUSY_LOCKS } from "./rows/busy-locks.ts";
 import { FAULTS } from "./rows/faults.ts";
 import { FREE_LOCKS } from "./rows/free-locks.ts";
@@ -24,6 +25,7 @@ const WORKLOADS = [
   FREE_LOCKS,
   BUSY_LOCKS,
   NEW_LINES,
+  BATCHES,
   MIXED_CALLS,
   OVERLOAD,
   WEIGHTS,

@@ -79,11 +79,41 @@ it("a backlog that waits for another process changes lines, and gets new permits
   }
   await deployment.clock.advance(20);
   const inspections = await deployment.run(Promise.all([ofTwo!.inspect(), ofThree!.inspect()]));
-  expect(inspections.map(({ waiters }) => waiters)).toEqual([0, 1]);
+  // The first call has one ticket, and the others share a second.
+  expect(inspections.map(({ waiters }) => waiters)).toEqual([0, 2]);
   semaphore.setPermits(6);
   await deployment.clock.advance(10);
   expect(calls.filter(({ state }) => state === "resolved")).toHaveLength(3);
 });
+
+it.each([
+  { asks: "before", freed: 2, holders: "ab" },
+  { asks: "before", freed: 3, holders: "aab" },
+  { asks: "after", freed: 1, holders: "a" },
+  { asks: "after", freed: 2, holders: "aa" },
+  { asks: "after", freed: 3, holders: "aab" },
+])(
+  "a backlog's second entry in the line leaves none of $freed permits idle if another process asks $asks setPermits",
+  async ({ asks, freed, holders }) => {
+    const deployment = new Deployment(1);
+    const connect = () => deployment.redlock({}, (node) => deployment.subscribing(node));
+    const [holder, a, b] = [3, 2, 3].map((permits) => new Semaphore(connect(), "s", permits));
+    const leases = await deployment.run(Promise.all(times(3, () => holder!.acquire())));
+    const granted: string[] = [];
+    times(2, () => a!.acquire().then(() => granted.push("a")));
+    await deployment.clock.advance(1_000);
+    const steps = [() => b!.acquire().then(() => granted.push("b")), () => a!.setPermits(3)];
+    for (const step of asks === "before" ? steps : steps.toReversed()) {
+      void step();
+      await deployment.clock.advance(10);
+    }
+    expect((await deployment.run(holder!.inspect())).waiters).toBe(3);
+
+    await deployment.run(Promise.all(leases.slice(0, freed).map((lease) => lease.release())));
+    await deployment.clock.advance(10);
+    expect(granted.toSorted().join("")).toBe(holders);
+  },
+);
 
 it("a paused backlog times out with an error that names the limit, and blocks no other object", async () => {
   const { deployment, redlock, semaphore } = start(1);

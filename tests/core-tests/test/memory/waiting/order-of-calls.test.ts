@@ -131,27 +131,51 @@ it("another process overtakes a call that waits behind a waiting call of its own
   expect(await runCalls([holder, a, a, b])).toEqual([1, 2, 4, 3]);
 });
 
-/** During a hold, process A queues six calls together, and then B asks. B's commands take `extraMs` longer. */
-function runBacklog(setup: (typeof SETUPS)[number], extraMs: number): Promise<number[]> {
+/**
+ * During the first hold, process A queues the calls 2 to 7 together. Another process asks at each of `laterMs`, and its
+ * commands take `extraMs` longer. The second hold begins after 1,500 ms, and the third after 1,900.
+ */
+function runBacklog(
+  setup: (typeof SETUPS)[number],
+  { laterMs, extraMs }: { laterMs: number[]; extraMs: number },
+): Promise<number[]> {
   const { deployment, createProcess, runCalls } = setUp(setup);
   const delay = (node: RedisNode): RedisNode => ({
     ...node,
     send: (...args) => deployment.sleep(extraMs).then(() => node.send(...args)),
   });
-  const [holder, a] = [lock(createProcess()), lock(createProcess())];
-  const b = lock(createProcess({}, delay));
-  const queued: RunLocked = (work) => deployment.sleep(100).then(() => a(work));
-  const later: RunLocked = (work) => deployment.sleep(1_000).then(() => b(work));
-  return runCalls([holder, ...Array<RunLocked>(6).fill(queued), later], { gapMs: 0, holdMs: 400 });
+  const after =
+    (ms: number, call: RunLocked): RunLocked =>
+    (work) =>
+      deployment.sleep(ms).then(() => call(work));
+  const holder = lock(createProcess());
+  const backlog = Array<RunLocked>(6).fill(after(100, lock(createProcess())));
+  const later = laterMs.map((ms) => after(ms, lock(createProcess({}, delay))));
+  return runCalls([holder, ...backlog, ...later], { gapMs: 0, holdMs: 400 });
 }
 
-it.each(SETUPS)("a later call can wait for another process's whole backlog: %j", async (setup) => {
-  expect(await runBacklog(setup, 2)).toEqual(EIGHT);
+it.each(SETUPS)("a later call follows the first call of a new backlog: %j", async (setup) => {
+  const order = await runBacklog(setup, { laterMs: [1_000], extraMs: 2 });
+  expect(order).toEqual([1, 2, 8, 3, 4, 5, 6, 7]);
+});
+
+it.each(SETUPS)("a still later call can wait for all the rest of a backlog: %j", async (setup) => {
+  const order = await runBacklog(setup, { laterMs: [1_000, 2_200], extraMs: 2 });
+  expect(order).toEqual([1, 2, 8, 3, 4, 5, 6, 7, 9]);
 });
 
 it("a later call overtakes a backlog if its attempt is the first to arrive after a release", async () => {
-  const order = await runBacklog({ servers: 1, canSubscribe: true }, 0);
-  expect(order).toEqual([1, 2, 8, 3, 4, 5, 6, 7]);
+  const setup = { servers: 1, canSubscribe: true };
+  const order = await runBacklog(setup, { laterMs: [1_000, 2_200], extraMs: 0 });
+  expect(order).toEqual([1, 2, 8, 3, 9, 4, 5, 6, 7]);
+});
+
+it("only a few later processes go before a backlog, however many ask during a hold", async () => {
+  const laterMs = Array.from({ length: 12 }, (_, index) => 500 + 50 * index);
+  const order = await runBacklog({ servers: 1, canSubscribe: true }, { laterMs, extraMs: 2 });
+  const overtaking = order.slice(order.indexOf(2) + 1, order.indexOf(3));
+  // The eighth draws the backlog's ticket, so their process IDs decide.
+  expect(overtaking.length).toBeOneOf([7, 8]);
 });
 
 it("a lighter call of another process overtakes a heavy call that waits for its own process", async () => {
