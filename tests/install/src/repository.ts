@@ -29,7 +29,9 @@ export async function copyRepository(folder: string): Promise<void> {
   const identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
   await run(folder, "git", ["init", "--quiet", "--initial-branch=main"]);
   await run(folder, "git", ["add", "--all"]);
-  await run(folder, "git", [...identity, "commit", "--quiet", "--message", "Everything"]);
+  // A contributor's git may be set to sign every commit, but it has no key for this identity.
+  const commit = ["commit", "--quiet", "--no-gpg-sign", "--message", "Everything"];
+  await run(folder, "git", [...identity, ...commit]);
 }
 
 /** Commits the built package to the branch `built` of a copy, as the release workflow does. */
