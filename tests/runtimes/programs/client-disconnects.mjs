@@ -96,4 +96,4 @@ async function tryRoutes(server) {
 
 const Express = await tryRoutes(await startExpress());
 const Fastify = await tryRoutes(await startFastify());
-console.log(JSON.stringify({ version: process.version, Express, Fastify }));
+console.log(JSON.stringify({ Express, Fastify }));

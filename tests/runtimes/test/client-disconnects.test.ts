@@ -8,7 +8,7 @@ const advice = await buildProgram("docs/reference/limits.md", "abort-on-disconne
 type Outcomes = Record<string, unknown>;
 
 describe.each([thisNode, node(24), node(26)])("on $name", (runtime) => {
-  let results: { version: string; Express: Outcomes; Fastify: Outcomes };
+  let results: { Express: Outcomes; Fastify: Outcomes };
   beforeAll(async () => {
     results = JSON.parse(await runProgram(runtime, "client-disconnects.mjs", advice.href));
   });
@@ -27,9 +27,10 @@ describe.each([thisNode, node(24), node(26)])("on $name", (runtime) => {
     },
   );
 
-  it("control: request.signal fails a POST in Fastify although the lock is free, and Express lacks it on Node 20", () => {
+  it("control: request.signal fails a POST in Fastify although the lock is free, but not in Express", () => {
     expect(results.Fastify["requestSignal"]).toMatch(/^AbortError/);
-    if (results.version.startsWith("v20."))
-      expect(results.Express["requestSignal"]).toBe("no signal");
+    const inExpress = results.Express["requestSignal"];
+    if (runtime !== thisNode) expect(inExpress).toBe("served");
+    else if (process.version.startsWith("v20.")) expect(inExpress).toBe("no signal");
   });
 });

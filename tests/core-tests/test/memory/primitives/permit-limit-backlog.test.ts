@@ -93,7 +93,7 @@ it.each([
   { asks: "after", freed: 2, holders: "aa" },
   { asks: "after", freed: 3, holders: "aab" },
 ])(
-  "a backlog's second entry in the line leaves none of $freed permits idle if another process asks $asks setPermits",
+  "beside two entries of a's backlog, freed permits go immediately to $holders if process b asks $asks setPermits",
   async ({ asks, freed, holders }) => {
     const deployment = new Deployment(1);
     const connect = () => deployment.redlock({}, (node) => deployment.subscribing(node));

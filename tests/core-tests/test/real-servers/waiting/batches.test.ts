@@ -7,7 +7,7 @@ import { Testbed } from "../harness/testbed.ts";
 
 type Work = () => Promise<void>;
 
-const CALLS = 12;
+const CALLS = { earlier: 6, later: 20 };
 /** Longer than a streak, so that each call has to ask the server. */
 const HOLD_MS = 70;
 
@@ -21,29 +21,34 @@ const KINDS = {
   semaphore: (redlock: Redlock) => new Semaphore(redlock, "a", 1),
 };
 
-it.each(Object.entries(KINDS))(
-  "a batch that found a %s free goes before most of a later batch",
-  async (_, createLock) => {
-    // After a wake-up, two processes race for the lock, and the load of the machine would decide the order.
-    const connect = async () => createLock(await bed.client({ waitMs: 30_000, wakeUp: false }));
+it.each([
+  { kind: "lock", wakeUp: true },
+  { kind: "lock", wakeUp: false },
+  { kind: "semaphore", wakeUp: true },
+  { kind: "semaphore", wakeUp: false },
+] as const)(
+  "a batch that found the lock free does not wait for most of a larger, later batch: %j",
+  async ({ kind, wakeUp }) => {
+    const connect = async () => KINDS[kind](await bed.client({ waitMs: 30_000, wakeUp }));
     const [earlier, later] = [await connect(), await connect()];
     const order: string[] = [];
-    const runBatch = (name: string, lock: typeof earlier) => {
+    const runBatch = (name: keyof typeof CALLS, lock: typeof earlier) => {
       const work = async () => {
         order.push(name);
         if (order.length === 1)
           await pollUntil("the later batch waits", async () => (await lock.inspect()).waiters > 0);
         await sleep(HOLD_MS);
       };
-      return Promise.all(Array.from({ length: CALLS }, () => lock.using(work)));
+      return Promise.all(Array.from({ length: CALLS[name] }, () => lock.using(work)));
     };
 
     const running = runBatch("earlier", earlier);
     await pollUntil("the earlier batch has begun", () => order.length > 0);
     await Promise.all([running, runBatch("later", later)]);
 
-    const overtaking = order.lastIndexOf("earlier") + 1 - CALLS;
-    expect(overtaking, order.join()).toBeLessThanOrEqual(CALLS / 2);
+    // The later batch may win the race after each release of the earlier one.
+    const overtaking = order.lastIndexOf("earlier") + 1 - CALLS.earlier;
+    expect(overtaking, order.join()).toBeLessThanOrEqual(CALLS.later / 2);
     await bed.expectNothingLeft();
   },
 );
