@@ -6,7 +6,7 @@ import type { Succession } from "./streak.ts";
 
 /** The calls of a queue that have come between two visits to the line on the nodes. */
 export interface Arrival {
-  /** The ticket that they share, from the later visit on. */
+  /** The ticket that these calls share. It is set at the later visit. */
   ticket?: number;
 }
 

@@ -44,7 +44,7 @@ export async function shrink(
   for (let size = Math.ceil(result.faults.length / 2); size > 1; size = Math.floor(size / 2)) {
     await removeGroups(size);
   }
-  // Leaving out a fault can make one needless that was tried before it.
+  // Removing one fault can make an earlier one unnecessary, so this repeats until nothing changes.
   let previous: SimulationResult;
   do {
     previous = smallest;
