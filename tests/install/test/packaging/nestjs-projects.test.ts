@@ -175,7 +175,8 @@ it("a project without Nest gets neither Nest nor RxJS, and no warning", async ()
   const { stderr } = await execute("npm", ["install", "--ignore-scripts", archive], {
     cwd: project,
   });
-  expect(stderr).toBe("");
+  // npm 11 warns of unknown settings in the contributor's .npmrc, whatever it installs.
+  expect(stderr.replace(/^npm warn Unknown (user|global) config .*\n/gm, "")).toBe("");
   expect(readdirSync(join(project, "node_modules")).filter((name) => name[0] !== ".")).toEqual([
     "redlatch",
   ]);
