@@ -16,6 +16,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          # This tier installs the newest versions of other packages, which may drop Node 20. ci.yml tests Node 20.
+          node-version: 24
           package-manager-cache: false
       - run: npm run test:packaging
