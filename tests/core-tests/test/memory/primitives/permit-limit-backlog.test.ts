@@ -93,7 +93,7 @@ it.each([
   { asks: "after", freed: 2, holders: "aa" },
   { asks: "after", freed: 3, holders: "aab" },
 ])(
-  "beside two entries of a's backlog, freed permits go immediately to $holders if process b asks $asks setPermits",
+  "with process a in the line twice, $freed freed permits go immediately to $holders if process b asks $asks a calls setPermits",
   async ({ asks, freed, holders }) => {
     const deployment = new Deployment(1);
     const connect = () => deployment.redlock({}, (node) => deployment.subscribing(node));
