@@ -40,6 +40,8 @@ const COMMITS = {
   "limited-wait-for-undo": "4c6989508a4f47eb83ea0432013b7b21453e1e48",
   /** Version 0.7.3: a second retry after a lost connection, except in Workers. */
   "added-second-retry": "86dacdd3557762a20f8052c6e2c2f1ec2f0a1cb2",
+  /** Version 0.7.4: a gap between tickets, so that a later batch of calls stays behind an earlier one. */
+  "added-ticket-gap": "075d5c93f0bd8ace2397ba41ebb5ff0f86b7f22f",
 };
 
 export type Release = keyof typeof COMMITS;
