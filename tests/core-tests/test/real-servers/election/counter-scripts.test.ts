@@ -1,166 +1,19 @@
-import { type RealServer, startServers } from "@redlatch/test-servers";
-import { memoryNode } from "@redlatch/testing";
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from "vitest";
-import type { Script } from "../../../../../packages/core/test/scripts.ts";
-import { CAMPAIGN, READ_LEADER, RESIGN } from "../../../../../packages/core/test/scripts.ts";
+import { type ServerPool, startServers } from "@redlatch/test-servers";
+import { afterAll, beforeAll, beforeEach, describe } from "vitest";
 import { otherServers } from "../../differential/servers.ts";
-
-const KEY = "office";
-const TERM_MS = 20_000;
-const LARGEST = String(2n ** 63n - 1n);
-
-interface Database {
-  command(...args: [name: string, ...args: string[]]): unknown;
-  stop?(): Promise<void>;
-}
-
-async function realServer(options: { program?: string }): Promise<Database> {
-  const pool = await startServers(1, options);
-  const [server] = pool.servers as [RealServer];
-  return { command: (...args) => server.command(...args), stop: () => pool.stop() };
-}
+import { testCounterElection } from "../../memory/lua/counter-election-cases.ts";
 
 describe.each([
-  {
-    name: "the memory node",
-    start: async (): Promise<Database> => {
-      const node = memoryNode();
-      return { command: async (...args) => node.execute(args) };
-    },
-  },
-  { name: "the machine's own server", start: () => realServer({}) },
-  ...otherServers().map(({ server, program }) => ({
-    name: server,
-    start: () => realServer({ program }),
-  })),
-])("an office on $name", ({ start }) => {
-  let database: Database;
+  { server: "the machine's own server", options: {} },
+  ...otherServers().map(({ server, program }) => ({ server, options: { program } })),
+])("an office on $server", ({ options }) => {
+  let pool: ServerPool;
 
   beforeAll(async () => {
-    database = await start();
+    pool = await startServers(1, options);
   });
-  beforeEach(() => database.command("FLUSHALL"));
-  afterAll(() => database.stop?.());
+  beforeEach(() => pool.servers[0]!.flush());
+  afterAll(() => pool.stop());
 
-  const run = ({ lua }: Script, ...args: string[]): unknown =>
-    database.command("EVAL", lua, "1", KEY, ...args);
-
-  /** Asks under an id, with its last count; gives the count by which the office is its own, or 0. */
-  async function ask(id: string, own = "0"): Promise<string> {
-    const reply = String(await run(CAMPAIGN, id, own, String(TERM_MS)));
-    expect(reply).toMatch(/^\d+ \d+ \d{16} \d{16} .+$/);
-    return reply.slice(0, reply.indexOf(" "));
-  }
-
-  const count = (): unknown => database.command("HGET", KEY, "n");
-
-  /** Sets the office as a failover or a long time may leave it. */
-  const leave = async (count: string, id: string, remainingMs = 5_000): Promise<void> => {
-    await database.command("HSET", KEY, "n", count, "id", id, "term", "1735689600000000");
-    await database.command("PEXPIRE", KEY, String(remainingMs));
-  };
-
-  async function remainingMs(): Promise<number> {
-    return Number(await database.command("PTTL", KEY));
-  }
-
-  /** Whether its expiry was set to a term just now; a busy machine may have used up half of it. */
-  const isProlonged = async (): Promise<boolean> => (await remainingMs()) > TERM_MS / 2;
-
-  it("the first candidate that asks gets the office for a term", async () => {
-    expect(await ask("a")).toBe("1");
-    expect(await isProlonged()).toBe(true);
-    expect(await database.command("HGET", KEY, "id")).toBe("a");
-  });
-
-  it("other candidates leave the office alone and only count", async () => {
-    await leave("1", "a");
-    expect(await ask("b")).toBe("0");
-    expect(await ask("b", "2")).toBe("0");
-    expect(await count()).toBe("3");
-    expect(await isProlonged()).toBe(false);
-    expect(await database.command("HGET", KEY, "id")).toBe("a");
-  });
-
-  it("the leader keeps the office while the count grows", async () => {
-    await leave("4", "a");
-    expect(await ask("a", "1")).toBe("5");
-    expect(await isProlonged()).toBe(true);
-  });
-
-  it.each([
-    ["equal to", "5"],
-    ["smaller than", "6"],
-    ["smaller, though not as a text, than", "10"],
-  ])(
-    "the office is lost if the count is %s the last one, as the database has fallen back",
-    async (_, own) => {
-      await leave("4", "a");
-      expect(await ask("a", own)).toBe("0");
-      expect(await isProlonged()).toBe(false);
-    },
-  );
-
-  it("the office is not prolonged for a leader that has outlived it and asks with 0", async () => {
-    await leave("4", "a");
-    expect(await ask("a", "0")).toBe("0");
-    expect(await isProlonged()).toBe(false);
-  });
-
-  it.each([
-    // As doubles these are equal.
-    [2n ** 53n, 2n ** 53n + 1n],
-    [2n ** 63n - 3n, 2n ** 63n - 2n],
-    // As texts these are in the wrong order.
-    [9n, 10n],
-    [999_999_999_999_999_999n, 10n ** 18n],
-  ])("the count is exact: after %i comes %i", async (last, next) => {
-    await leave(String(last), "a");
-    expect(await ask("a", String(last))).toBe(`${next}`);
-    await leave(String(last), "a");
-    expect(await ask("a", String(next))).toBe("0");
-  });
-
-  it("the office expires at the end of the range, as nobody can prolong it", async () => {
-    await leave(String(2n ** 63n - 2n), "a");
-    expect(await ask("a", String(2n ** 63n - 2n))).toBe(`${LARGEST}`);
-    await leave(LARGEST, "a");
-    await expect(ask("a", LARGEST)).rejects.toThrow(/overflow/);
-    expect(await isProlonged()).toBe(false);
-    expect(await count()).toBe(LARGEST);
-    await database.command("DEL", KEY);
-    expect(await ask("b")).toBe("1");
-  });
-
-  it("an office without an expiry gets one, so that it does not block others for ever", async () => {
-    await leave("4", "a");
-    await database.command("PERSIST", KEY);
-    expect(await ask("b")).toBe("0");
-    expect(await isProlonged()).toBe(true);
-    await database.command("DEL", KEY);
-    // Somebody may count, but not write anything else.
-    await database.command("HSET", KEY, "n", "1");
-    await run(CAMPAIGN, "b", "0", String(TERM_MS));
-    expect(await isProlonged()).toBe(true);
-  });
-
-  it("the office can be given up by its leader, and by nobody else", async () => {
-    await ask("a");
-    expect(await run(RESIGN, "b")).toMatch(/ a$/);
-    expect(await ask("b")).toBe("0");
-    expect(await run(RESIGN, "a")).toMatch(/^0 -2 \d{16} 0 $/);
-    expect(await ask("b")).toBe("1");
-  });
-
-  it("looking at the office does not count", async () => {
-    expect(await run(READ_LEADER)).toMatch(/^0 -2 \d{16} 0 $/);
-    await leave("4", "a:host 7");
-    expect(await run(READ_LEADER)).toMatch(/^0 \d{4} \d{16} 1735689600000000 a:host 7$/);
-    expect(await count()).toBe("4");
-  });
-
-  it("the office is not a key of the plain pattern", async () => {
-    await database.command("INCR", KEY);
-    await expect(ask("a")).rejects.toThrow(/WRONGTYPE/);
-  });
+  testCounterElection((...command) => pool.servers[0]!.command(...command));
 });
