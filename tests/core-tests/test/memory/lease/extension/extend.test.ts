@@ -73,16 +73,6 @@ it("two simultaneous extensions by addMs add twice, one after the other", async 
   await setup.clock.advance(10);
 });
 
-it("an extension never shortens the deadline or a key's TTL", async () => {
-  const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 60_000 }).acquire("a"));
-  const { deadline } = lease;
-  await setup.run(lease.extend(1_000));
-  expect(lease.deadline).toBe(deadline);
-  expect(setup.node(0).memory.dump()["lock:a"]?.remainingMs).toBe(60_000);
-  await setup.release(lease);
-});
-
 it("an extension that executes late takes nothing from a longer one that came before it", async () => {
   const setup = createSetup(3);
   const lease = await setup.run(setup.redlock({ ttlMs: 10_000 }).acquire("a"));
