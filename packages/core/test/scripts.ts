@@ -17,7 +17,6 @@ export type ScriptKind =
   | "counter";
 
 export const ACQUIRE: Script = lua.MUTEX_ACQUIRE;
-export const REPAIR: Script = lua.MUTEX_REPAIR;
 export const EXTEND: Script = lua.MUTEX_EXTEND;
 export const RELEASE: Script = lua.MUTEX_RELEASE;
 export const READ_HOLDER: Script = lua.MUTEX_READ;
@@ -29,7 +28,7 @@ export const READ_LEADER: Script = lua.COUNTER_ELECTION_READ_LEADER;
 const byKind: Record<ScriptKind, Script[]> = {
   acquire: [
     ACQUIRE,
-    REPAIR,
+    lua.MUTEX_REPAIR,
     lua.PERMIT_ACQUIRE,
     lua.READER_ACQUIRE,
     lua.READER_REPAIR,
