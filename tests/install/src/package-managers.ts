@@ -14,10 +14,9 @@ const ALLOWANCE = /onlyBuiltDependencies:\n {2}- ".*"/;
 /** The package managers, by name. If one is missing, its tests fail. */
 export const packageManagers: Readonly<Record<"npm" | "yarn" | "pnpm", Install>> = {
   npm: (project, packages) => run(project, "npm", ["install", "--allow-git=root", ...packages]),
-  yarn: (project, packages) =>
-    run(project, process.execPath, [yarn, "add", "--prefer-offline", ...packages]),
+  yarn: (project, packages) => run(project, process.execPath, [yarn, "add", ...packages]),
   async pnpm(project, packages) {
-    const install = () => run(project, "pnpm", ["add", "--prefer-offline", ...packages]);
+    const install = () => run(project, "pnpm", ["add", ...packages]);
     try {
       await install();
     } catch (error) {

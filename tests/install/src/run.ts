@@ -10,9 +10,11 @@ const environment = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !OURS.test(name)),
 );
 
-/** Saves requests to the registry, also in the npm that builds a package from git. */
+/**
+ * Saves requests to the registry, also in the npm that builds a package from git. `prefer-offline` would save more, but
+ * hides every release that is newer than the cache.
+ */
 const FEW_REQUESTS = {
-  npm_config_prefer_offline: "true",
   npm_config_audit: "false",
   npm_config_update_notifier: "false",
 };
