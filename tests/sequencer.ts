@@ -9,6 +9,7 @@ const BUSY = [
   "tests/install/test/packaging/workspace-commands.test.ts",
   "tests/core-tests/test/mutations/mutations.test.ts",
   "tests/install/test/packaging/nestjs-projects.test.ts",
+  "tests/install/test/packaging/newest-clients.test.ts",
   "tests/install/test/install.test.ts",
   "tests/install/test/demo.test.ts",
   "tests/core-tests/test/simulation/more-seeds.test.ts",

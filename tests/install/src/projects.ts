@@ -7,6 +7,7 @@ import ts from "typescript";
 import { afterAll, beforeAll, expect } from "vitest";
 import { readDocument, readProgram } from "./documents.ts";
 import { installNpm } from "./npm-versions.ts";
+import { expectPinnedVersions, pinnedVersions, pinVersion } from "./pinned-versions.ts";
 import { copyRepository, repository, version } from "./repository.ts";
 import { run } from "./run.ts";
 import { findTypeErrors } from "./type-check.ts";
@@ -26,7 +27,7 @@ export interface Projects {
   createProject(dependencies?: object): string;
   /** Creates a project, and runs the README's command in it with a private copy of npm. */
   installFromGit(npmMajor: 10 | 12, clone: string): Promise<string>;
-  /** Checks that the project has all built files, and that a lock and the command work. */
+  /** Checks that the project has the pinned versions and all built files, and that a lock and the command work. */
   expectInstalled(project: string): Promise<void>;
   /** Checks that programs in CommonJS and TypeScript take a lock, too. */
   expectAllProgramsWork(project: string): Promise<void>;
@@ -57,7 +58,8 @@ export function useProjects(): Projects {
 
   function createProject(dependencies = {}): string {
     const project = createFolder();
-    writeFileSync(join(project, "package.json"), JSON.stringify({ name: "project", dependencies }));
+    const manifest = { name: "project", dependencies, overrides: pinnedVersions };
+    writeFileSync(join(project, "package.json"), JSON.stringify(manifest));
     writeFileSync(join(project, "lock.mjs"), readProgram("README.md", "lock.mjs"));
     cpSync(programs, project, { recursive: true });
     return project;
@@ -69,11 +71,12 @@ export function useProjects(): Projects {
     expect(await run(project, "npm", ["--version"], env)).toMatch(new RegExp(`^${npmMajor}\\.`));
     const [command] = /(?<=^npm )install .*git\+file:.*/m.exec(readDocument("README.md"))!;
     const args = command.split(" ").map((word) => word.replace("/path/to/redlatch", clone));
-    await run(project, "npm", args, env);
+    await run(project, "npm", args.map(pinVersion), env);
     return project;
   }
 
   async function expectInstalled(project: string): Promise<void> {
+    expectPinnedVersions(project);
     expect(builtFiles(join(project, "node_modules/redlatch"))).toEqual(builtFiles(repository));
     expect(await start(project, "module.mjs")).toBe("locked\n");
     expect(await run(project, "node_modules/.bin/redlatch", ["--version"])).toBe(`${version}\n`);

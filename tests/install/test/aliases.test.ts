@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readDocument } from "../src/documents.ts";
+import { expectPinnedVersions, pinnedVersions, pinVersion } from "../src/pinned-versions.ts";
 import { readJson, repository, version } from "../src/repository.ts";
 import { run, runLines } from "../src/run.ts";
 import { type Registry, startRegistry } from "../src/start-registry.ts";
@@ -41,14 +42,15 @@ afterAll(async () => {
 /** Creates a user's project with these files. */
 function createProject(manifest: object, files: Readonly<Record<string, string>>): string {
   const project = mkdtempSync(join(folder, "project-"));
-  writeFileSync(join(project, "package.json"), JSON.stringify({ name: "project", ...manifest }));
+  const defaults = { name: "project", overrides: pinnedVersions };
+  writeFileSync(join(project, "package.json"), JSON.stringify({ ...defaults, ...manifest }));
   writeFileSync(join(project, ".npmrc"), registry.setting);
   for (const [name, text] of Object.entries(files)) writeFileSync(join(project, name), text);
   return project;
 }
 
 const install = (project: string, ...packages: string[]) =>
-  run(project, "npm", ["install", ...packages]);
+  run(project, "npm", ["install", ...packages.map(pinVersion)]);
 
 const start = (project: string, program: string) =>
   run(project, process.execPath, [program], { REDIS_URL: pool.servers[0]!.url });
@@ -90,6 +92,7 @@ describe.each([
       },
     );
     await install(project, alias, "ioredis");
+    expectPinnedVersions(project);
     expect(await start(project, "module.mjs")).toBe("Redlock\n");
     expect(await start(project, "common.cjs")).toBe("Redlock\n");
     const programs = ["types.mts", "types.cts"].map((file) => join(project, file));
@@ -118,6 +121,7 @@ it("the alias gives programs of all kinds the replacement of redis-semaphore", a
     },
   );
   await install(project, "redis-semaphore@npm:@redlatch/redis-semaphore", "ioredis");
+  expectPinnedVersions(project);
   expect(await start(project, "module.mjs")).toBe("Mutex\n");
   expect(await start(project, "common.cjs")).toBe("Mutex\n");
   const programs = ["types.mts", "types.cts"].map((file) => join(project, file));
@@ -135,6 +139,7 @@ it.each([
   const command = `npm install ${original}@file:redlatch-${name}-VERSION.tgz`;
   expect(readDocument("docs/start/coming-from-redlock.md")).toContain(command);
   await runLines(project, command.replace("VERSION", version));
+  expectPinnedVersions(project);
   expect(readJson(project, "node_modules", original, "package.json").name).toBe(
     `@redlatch/${name}`,
   );
@@ -153,7 +158,7 @@ it("overrides replace the redlock of another package", async () => {
   writeFileSync(join(wrapper, "index.js"), 'module.exports = require("redlock");');
   await run(wrapper, "npm", ["pack", "--pack-destination", folder]);
   const project = createProject(
-    { overrides: { redlock: `npm:@redlatch/redlock@^${version}` } },
+    { overrides: { ...pinnedVersions, redlock: `npm:@redlatch/redlock@^${version}` } },
     { "program.cjs": PARENT_OF_RESOURCE_LOCKED },
   );
   await install(project, join(folder, "nest-locks-1.0.0.tgz"));
@@ -165,7 +170,12 @@ it("the manual's override replaces the redlock of another package, and keeps the
     { name: "nest-locks", version: "2.0.0", dependencies: { redlock: "5.0.0-beta.2" } },
     { "index.js": 'module.exports = require("redlock");' },
   );
-  const project = createProject({}, { "program.cjs": PARENT_OF_RESOURCE_LOCKED });
+  // Only the lockfile may keep the version of `ms`.
+  const { ms: _, ...otherVersions } = pinnedVersions;
+  const project = createProject(
+    { overrides: otherVersions },
+    { "program.cjs": PARENT_OF_RESOURCE_LOCKED },
+  );
   await run(wrapper, "npm", ["pack", "--pack-destination", project]);
   // npm saves the range ^2.1.1, which has newer versions.
   await install(project, "./nest-locks-2.0.0.tgz", "ms@2.1.1");
@@ -177,7 +187,8 @@ it("the manual's override replaces the redlock of another package, and keeps the
   const { dependencies, overrides } = JSON.parse(json!);
   const manifest = readJson(project, "package.json");
   Object.assign(manifest.dependencies, dependencies);
-  writeFileSync(join(project, "package.json"), JSON.stringify({ ...manifest, overrides }));
+  Object.assign(manifest.overrides, overrides);
+  writeFileSync(join(project, "package.json"), JSON.stringify(manifest));
   await runLines(project, command!);
 
   expect(await start(project, "program.cjs")).toBe("ExecutionError\n");

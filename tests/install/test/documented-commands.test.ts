@@ -4,6 +4,7 @@ import { restServer } from "@redlatch/test-servers";
 import { expect, inject, it } from "vitest";
 import { bun, deno } from "../../runtimes/src/runtimes.ts";
 import { readBlocks, readDocument, readProgram } from "../src/documents.ts";
+import { expectPinnedVersions, pinVersion } from "../src/pinned-versions.ts";
 import { FIRST_LOCK, useProjects } from "../src/projects.ts";
 import { repository } from "../src/repository.ts";
 import { execute, run, runLines } from "../src/run.ts";
@@ -48,7 +49,8 @@ async function installWith(client: string): Promise<string> {
   expect(command).toBe("npm install --allow-git=root git+file:///path/to/redlatch ioredis\n");
   if (!projectsByClient.has(client)) {
     const project = createProject();
-    await runLines(project, command.replace(/git\+file:.*/, `${archive} ${client}`));
+    await runLines(project, command.replace(/git\+file:.*/, `${archive} ${pinVersion(client)}`));
+    expectPinnedVersions(project);
     projectsByClient.set(client, project);
   }
   return projectsByClient.get(client)!;

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, inject, it } from "vitest";
 import { readDocument } from "../src/documents.ts";
 import { packageManagers } from "../src/package-managers.ts";
+import { pinVersion } from "../src/pinned-versions.ts";
 import { useProjects } from "../src/projects.ts";
 import { published, readJson, repository } from "../src/repository.ts";
 import { run } from "../src/run.ts";
@@ -29,7 +30,7 @@ it("the README's command installs from git with npm 12", async () => {
 
 it("npm installs the packed file, and programs of all kinds take a lock", async () => {
   const project = createProject();
-  await packageManagers.npm(project, [archive, "ioredis"]);
+  await packageManagers.npm(project, [archive, pinVersion("ioredis")]);
   await expectInstalled(project);
   await expectAllProgramsWork(project);
 });
