@@ -5,10 +5,11 @@ import { output } from "./command.mjs";
 // Each function creates `bin/<command>` in a folder. Neither needs root or starts a service.
 
 /** Installs a package from conda-forge. */
-export function copyFromConda({ conda }, folder) {
+export function copyFromConda({ conda, condaDependencies = [] }, folder) {
   const channel = ["--override-channels", "--channel", "conda-forge"];
   const folders = ["--root-prefix", join(folder, "../micromamba"), "--prefix", folder];
-  output("micromamba", ["create", "--yes", "--quiet", ...channel, ...folders, conda]);
+  const packages = [conda, ...condaDependencies];
+  output("micromamba", ["create", "--yes", "--quiet", ...channel, ...folders, ...packages]);
 }
 
 /** Unpacks a package of this machine's own distribution, with the libraries that the machine lacks. */

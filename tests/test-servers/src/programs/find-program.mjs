@@ -25,7 +25,13 @@ export const PROGRAMS = {
   "redis-6": { command: "redis-server", conda: "redis-server=6.2.6", cure: WITH_MICROMAMBA },
   "redis-8": { command: "redis-server", conda: "redis-server=8.8.0", cure: WITH_MICROMAMBA },
   valkey: { command: "valkey-server", conda: "valkey-server=9.1.0", cure: WITH_MICROMAMBA },
-  "redis-py": { command: "python", conda: "redis-py=7.4.0", cure: WITH_MICROMAMBA },
+  "redis-py": {
+    command: "python",
+    conda: "redis-py=7.4.0",
+    // Otherwise micromamba installs the newest Python, which may remove something that this redis-py uses.
+    condaDependencies: ["python=3.15"],
+    cure: WITH_MICROMAMBA,
+  },
   twemproxy: {
     onPath: ["nutcracker"],
     command: "nutcracker",
