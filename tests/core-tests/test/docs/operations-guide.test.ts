@@ -10,9 +10,9 @@ import {
   Semaphore,
 } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
-import { pollUntil, type RealServer, startServers } from "@redlatch/test-servers";
+import { pollUntil, type RealServer, requireProgram, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 
 const guide = readFileSync(new URL("../../../../docs/operations.md", import.meta.url), "utf8");
 const [, section = ""] = guide.split("## Permissions (ACL)");
@@ -24,6 +24,9 @@ function rulesFor(purpose: string): string[] {
   const [, , ...cells] = row.split("|");
   return cells.flatMap((cell) => cell.replaceAll("`", " ").split(" ")).filter(Boolean);
 }
+
+/** The rules in the table, and in the text around it. */
+const ALL_RULES = section.split("\n## ")[0]!.match(/(?<=[` ])[+~&][^` ]+/g)!;
 
 /** Long enough for a busy machine. */
 const PATIENT = { ttlMs: 30_000, nodeTimeoutMs: 5_000 };
@@ -102,39 +105,66 @@ async function lead(election: Election | CounterElection): Promise<void> {
   await Promise.race([term, failure]);
 }
 
-let server: RealServer;
-let stop: () => Promise<unknown>;
+const omitChannels = (rules: string[]) => rules.filter((rule) => !rule.startsWith("&"));
 
-beforeAll(async () => {
-  const pool = await startServers(1);
-  [server] = pool.servers as [RealServer];
-  stop = () => pool.stop();
-});
-afterAll(() => stop());
-
-it.each(Object.entries(USES))(
-  "the permissions of the guide are enough for this use: %s",
-  async (purpose, use) => {
-    const rules = [...(purpose.startsWith("and") ? rulesFor("locks") : []), ...rulesFor(purpose)];
-    const user = `user-${Object.keys(USES).indexOf(purpose)}`;
-    await server.command("ACL", "SETUSER", user, "on", ">secret", ...rules);
-    // The check is the driver's own wish, and takes INFO.
-    const url = `redis://${user}:secret@${server.host}:${server.port}`;
-    const client = new Redis(url, { enableReadyCheck: false });
-    onTestFinished(() => client.disconnect());
-    await use(ioredisNode(client));
+describe.each([
+  { name: "Redis 6, without the & patterns", program: "redis-6", adapt: omitChannels },
+  {
+    name: "Redis 6.2, after resetchannels",
+    program: "redis-6",
+    adapt: (rules: string[]) => ["resetchannels", ...rules],
   },
-);
+  { name: "the default server", program: "redis-server", adapt: (rules: string[]) => rules },
+  { name: "Redis 8", program: "redis-8", adapt: (rules: string[]) => rules },
+] as const)("on $name", ({ program, adapt }) => {
+  let server: RealServer;
+  let stop: () => Promise<unknown>;
 
-it("the permissions of the guide are enough for a URL with a database number, whose locks are then in that database", async () => {
-  await server.command("ACL", "SETUSER", "numbered", "on", ">secret", ...rulesFor("locks"));
-  const connect = (login: string): Redis => {
-    const url = `redis://${login}${server.host}:${server.port}/1`;
-    const client = new Redis(url, { enableReadyCheck: false });
-    onTestFinished(() => client.disconnect());
-    return client;
-  };
-  const lease = await locks(ioredisNode(connect("numbered:secret@"))).acquire("numbered");
-  expect(await connect("").exists("lock:numbered")).toBe(1);
-  await lease.release();
+  beforeAll(async () => {
+    const pool = await startServers(1, { program: requireProgram(program) });
+    [server] = pool.servers as [RealServer];
+    stop = () => pool.stop();
+  });
+  afterAll(() => stop());
+
+  const addUser = (user: string, rules: string[]) =>
+    server.command("ACL", "SETUSER", user, "on", ">secret", ...adapt(rules));
+
+  it("the server accepts every rule that the guide prints", async () => {
+    expect(await addUser("all", ALL_RULES)).toBe("OK");
+  });
+
+  it.each(Object.entries(USES))(
+    "the permissions of the guide are enough for this use: %s",
+    async (purpose, use) => {
+      const rules = [...(purpose.startsWith("and") ? rulesFor("locks") : []), ...rulesFor(purpose)];
+      const user = `user-${Object.keys(USES).indexOf(purpose)}`;
+      await addUser(user, rules);
+      // The check is the driver's own wish, and takes INFO.
+      const url = `redis://${user}:secret@${server.host}:${server.port}`;
+      const client = new Redis(url, { enableReadyCheck: false });
+      onTestFinished(() => client.disconnect());
+      await use(ioredisNode(client));
+    },
+  );
+
+  it("the permissions of the guide are enough for a URL with a database number, whose locks are then in that database", async () => {
+    await addUser("numbered", rulesFor("locks"));
+    const connect = (login: string): Redis => {
+      const url = `redis://${login}${server.host}:${server.port}/1`;
+      const client = new Redis(url, { enableReadyCheck: false });
+      onTestFinished(() => client.disconnect());
+      return client;
+    };
+    const lease = await locks(ioredisNode(connect("numbered:secret@"))).acquire("numbered");
+    expect(await connect("").exists("lock:numbered")).toBe(1);
+    await lease.release();
+  });
+});
+
+it("control: Redis 6 rejects the & patterns, as the guide warns", async () => {
+  expect(section.replaceAll("\n", " ")).toContain("On Redis 6, leave out the `&` patterns");
+  await using pool = await startServers(1, { program: requireProgram("redis-6") });
+  const added = pool.servers[0]!.command("ACL", "SETUSER", "all", ...ALL_RULES);
+  await expect(added).rejects.toThrow("&lock:*");
 });
