@@ -37,7 +37,7 @@ it("the first refresh replaces the token with the identifier", () => {
 });
 
 it.each([500, 60_000])(
-  "a refresh sets a TTL of %i ms to the timeout, as redis-semaphore does",
+  "a refresh resets a TTL of %i ms to the timeout, as redis-semaphore does",
   (ttlMs) => {
     node.set("lock", "identifier", ttlMs);
     expect(run(scripts.MUTEX_REFRESH)).toBe(1);

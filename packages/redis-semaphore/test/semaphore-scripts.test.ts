@@ -56,6 +56,12 @@ it("a repeated acquisition takes no second permit", () => {
   node.expectNoChange(() => expect(add(["a"])).toBe(1));
 });
 
+it("a repeated acquisition of the last permit is denied, as in redis-semaphore", () => {
+  add(["a"]);
+  add(["b"]);
+  node.expectNoChange(() => expect(add(["b"])).toBe("held -1 member b"));
+});
+
 it("a holder with a shorter timeout shortens neither the keys nor another member's time", () => {
   add(["long"], 60_000);
   node.advance(2_000);
@@ -123,6 +129,12 @@ it("a repair removes expired members, and adds its own even above the limit", ()
   node.advance(500);
   expect(restore(["a", "b"])).toBe(1);
   expectMembers("a", "b", "long");
+});
+
+it("a release removes all members of its holder", () => {
+  add(["a", "b"]);
+  expect(remove(["a", "b"])).toBe(1);
+  expect(node.dump()).toEqual({});
 });
 
 it("a release removes only the members of its holder, even if it is repeated", () => {

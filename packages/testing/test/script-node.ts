@@ -47,7 +47,7 @@ export class ScriptNode extends MemoryNode {
     expect(readState()).toEqual(before);
   }
 
-  /** Rejects a command in all later scripts, as an ACL does. */
+  /** Rejects a command in all later scripts, as an ACL does. Replaces an earlier `forbid` or `intercept`. */
   forbid(command: string): void {
     this.intercept(`if command == '${command}' then return {err = 'NOPERM forbidden'} end`);
   }
@@ -57,14 +57,15 @@ export class ScriptNode extends MemoryNode {
    * `key`. If it returns a value, the script gets that reply, and the command does not run.
    */
   intercept(lua: string): void {
-    // The memory node has no `...`. No script sends a command of more than six words.
+    // The memory node has no `...`.
     this.#prelude = `
       local function intercept(command, key) ${lua} end
-      local function tryCall(a, b, c, d, e, f)
+      local function tryCall(a, b, c, d, e, f, extra)
+        assert(not extra, 'ScriptNode intercepts commands of at most six words')
         return intercept(a, b) or redis.pcall(unpack({a, b, c, d, e, f}))
       end
-      local function call(a, b, c, d, e, f)
-        local reply = tryCall(a, b, c, d, e, f)
+      local function call(a, b, c, d, e, f, extra)
+        local reply = tryCall(a, b, c, d, e, f, extra)
         if type(reply) == 'table' and reply.err then error(reply) end
         return reply
       end

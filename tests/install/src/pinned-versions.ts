@@ -9,7 +9,7 @@ import { readJson, repository } from "./repository.ts";
 
 const CLIENTS = ["ioredis", "redis", "@upstash/redis"];
 
-/** The folders of the other packages that the full tier installs. npm also installs their dependencies. */
+/** The folders of what the full tier installs besides the clients. npm also installs their dependencies. */
 const DEPENDENTS = [
   ".",
   "packages/redis-semaphore",

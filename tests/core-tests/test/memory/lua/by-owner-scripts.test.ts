@@ -28,10 +28,10 @@ it("an extension by owner never shortens the TTL, but still replaces the token",
   expect(node.dump()).toEqual({ lock: { value: NEW, remainingMs: 60_000 } });
 });
 
-it("an extension by owner replaces an unseen token with one that is derived from it", () => {
-  function replace(value: string) {
+it("an extension by owner replaces an unseen token with one that is derived from both tokens", () => {
+  function replace(value: string, ownValue = NEW) {
     node.set("lock", value, 500);
-    const reply = extend(1_000, "");
+    const reply = node.run(scripts.BY_OWNER_EXTEND, ["lock"], ownValue, 1_000, "seen", "");
     const next = node.execute(["GET", "lock"]);
     expect(reply).toBe(`held 1000 ${next}`);
     expect(next).toMatch(/^[\da-f]{8}:tab$/);
@@ -40,6 +40,30 @@ it("an extension by owner replaces an unseen token with one that is derived from
   const derived = replace(OLD);
   expect(replace(OLD)).toBe(derived);
   expect(replace("token-03:tab")).not.toBe(derived);
+  expect(replace(OLD, "token-03:tab")).not.toBe(derived);
+});
+
+it("an extension by owner keeps the length of a token that is longer than a hash", () => {
+  node.set("lock", `${"o".repeat(50)}:tab`, 500);
+  const reply = node.run(
+    scripts.BY_OWNER_EXTEND,
+    ["lock"],
+    `${"n".repeat(50)}:tab`,
+    1_000,
+    "seen",
+    "",
+  );
+  expect(reply).toMatch(/^held 1000 \w{50}:tab$/);
+  expect(reply).toBe(`held 1000 ${node.execute(["GET", "lock"])}`);
+});
+
+it("an extension by owner raises the TTL first, because a full server rejects SET as the first write", () => {
+  node.set("lock", OLD, 500);
+  node.intercept(
+    "if command == 'SET' and redis.call('PTTL', key) == 500 then return {err = 'OOM full'} end",
+  );
+  expect(extend(1_000)).toBe(`held 1000 ${NEW}`);
+  expect(node.dump()).toEqual({ lock: { value: NEW, remainingMs: 1_000 } });
 });
 
 it("a repeated extension by owner never gives the key a token that it has had before", () => {
@@ -54,12 +78,15 @@ it("a repeated extension by owner never gives the key a token that it has had be
   }
 });
 
-it("a release by owner deletes a key whose token the caller has seen, and publishes that", () => {
-  node.set("lock", OLD, 500);
-  expect(release()).toBe(0);
-  expect(node.dump()).toEqual({});
-  expect(node.published).toEqual(["freed"]);
-});
+it.each(["token-01", SEEN])(
+  "a release by owner deletes a key whose token is among %j, and publishes that",
+  (seen) => {
+    node.set("lock", OLD, 500);
+    expect(release(seen)).toBe(0);
+    expect(node.dump()).toEqual({});
+    expect(node.published).toEqual(["freed"]);
+  },
+);
 
 it("a late release by owner does not delete a key that was extended since", () => {
   node.set("lock", OLD, 500);

@@ -18,8 +18,8 @@ export const VACANT = /^0 -2 \d{16} 0 $/;
 export function testCounterElection(send: Send): void {
   const run = ({ lua }: Script, ...args: string[]): unknown => send("EVAL", lua, "1", KEY, ...args);
 
-  /** Asks under an id, with its last count; gives the count by which the office is its own, or 0. */
-  async function ask(id: string, own = "0"): Promise<string> {
+  /** Takes a candidate's ID and last count. Returns the count with which it was elected or renewed, or 0. */
+  async function campaign(id: string, own = "0"): Promise<string> {
     const reply = String(await run(CAMPAIGN, id, own, String(TERM_MS)));
     expect(reply).toMatch(/^\d+ \d+ \d{16} \d{16} .+$/);
     return reply.slice(0, reply.indexOf(" "));
@@ -28,7 +28,7 @@ export function testCounterElection(send: Send): void {
   const count = (): unknown => send("HGET", KEY, "n");
 
   /** Sets the office as a failover or a long time may leave it. */
-  const leave = async (count: string, id: string, remainingMs = 5_000): Promise<void> => {
+  const storeOffice = async (count: string, id: string, remainingMs = 5_000): Promise<void> => {
     await send("HSET", KEY, "n", count, "id", id, "term", "1735689600000000");
     await send("PEXPIRE", KEY, String(remainingMs));
   };
@@ -40,24 +40,31 @@ export function testCounterElection(send: Send): void {
   /** Whether its expiry was set to a term just now; a busy machine may have used up half of it. */
   const isProlonged = async (): Promise<boolean> => (await remainingMs()) > TERM_MS / 2;
 
-  it("the first candidate that asks gets the office for a term", async () => {
-    expect(await ask("a")).toBe("1");
+  it("the first candidate that campaigns gets the office for a term", async () => {
+    expect(await campaign("a")).toBe("1");
     expect(await isProlonged()).toBe(true);
     expect(await send("HGET", KEY, "id")).toBe("a");
   });
 
+  it("a repeated first campaign does not elect its candidate a second time", async () => {
+    await campaign("a");
+    expect(await campaign("a")).toBe("0");
+    expect(await count()).toBe("2");
+    expect(await send("HGET", KEY, "id")).toBe("a");
+  });
+
   it("other candidates leave the office alone and only count", async () => {
-    await leave("1", "a");
-    expect(await ask("b")).toBe("0");
-    expect(await ask("b", "2")).toBe("0");
+    await storeOffice("1", "a");
+    expect(await campaign("b")).toBe("0");
+    expect(await campaign("b", "2")).toBe("0");
     expect(await count()).toBe("3");
     expect(await isProlonged()).toBe(false);
     expect(await send("HGET", KEY, "id")).toBe("a");
   });
 
   it("the leader keeps the office while the count grows", async () => {
-    await leave("4", "a");
-    expect(await ask("a", "1")).toBe("5");
+    await storeOffice("4", "a");
+    expect(await campaign("a", "1")).toBe("5");
     expect(await isProlonged()).toBe(true);
   });
 
@@ -68,15 +75,15 @@ export function testCounterElection(send: Send): void {
   ])(
     "the office is lost if the count is %s the last one, as the database has fallen back",
     async (_, own) => {
-      await leave("4", "a");
-      expect(await ask("a", own)).toBe("0");
+      await storeOffice("4", "a");
+      expect(await campaign("a", own)).toBe("0");
       expect(await isProlonged()).toBe(false);
     },
   );
 
-  it("the office is not prolonged for a leader that has outlived it and asks with 0", async () => {
-    await leave("4", "a");
-    expect(await ask("a", "0")).toBe("0");
+  it("the office is not prolonged for a leader that has outlived it and campaigns with 0", async () => {
+    await storeOffice("4", "a");
+    expect(await campaign("a", "0")).toBe("0");
     expect(await isProlonged()).toBe(false);
   });
 
@@ -88,27 +95,27 @@ export function testCounterElection(send: Send): void {
     [9n, 10n],
     [999_999_999_999_999_999n, 10n ** 18n],
   ])("the count is exact: after %i comes %i", async (last, next) => {
-    await leave(String(last), "a");
-    expect(await ask("a", String(last))).toBe(`${next}`);
-    await leave(String(last), "a");
-    expect(await ask("a", String(next))).toBe("0");
+    await storeOffice(String(last), "a");
+    expect(await campaign("a", String(last))).toBe(`${next}`);
+    await storeOffice(String(last), "a");
+    expect(await campaign("a", String(next))).toBe("0");
   });
 
   it("the office expires at the end of the range, as nobody can prolong it", async () => {
-    await leave(String(2n ** 63n - 2n), "a");
-    expect(await ask("a", String(2n ** 63n - 2n))).toBe(`${LARGEST}`);
-    await leave(LARGEST, "a");
-    await expect(ask("a", LARGEST)).rejects.toThrow(/overflow/);
+    await storeOffice(String(2n ** 63n - 2n), "a");
+    expect(await campaign("a", String(2n ** 63n - 2n))).toBe(`${LARGEST}`);
+    await storeOffice(LARGEST, "a");
+    await expect(campaign("a", LARGEST)).rejects.toThrow(/overflow/);
     expect(await isProlonged()).toBe(false);
     expect(await count()).toBe(LARGEST);
     await send("DEL", KEY);
-    expect(await ask("b")).toBe("1");
+    expect(await campaign("b")).toBe("1");
   });
 
-  it("an office without an expiry gets one, so that it does not block others for ever", async () => {
-    await leave("4", "a");
+  it("an office without an expiry gets one, so that it does not block others forever", async () => {
+    await storeOffice("4", "a");
     await send("PERSIST", KEY);
-    expect(await ask("b")).toBe("0");
+    expect(await campaign("b")).toBe("0");
     expect(await isProlonged()).toBe(true);
     await send("DEL", KEY);
     // Somebody may count, but not write anything else.
@@ -118,15 +125,15 @@ export function testCounterElection(send: Send): void {
   });
 
   it("the office can be given up by its leader, and by nobody else", async () => {
-    await ask("a");
+    await campaign("a");
     expect(await run(RESIGN, "b")).toMatch(/ a$/);
-    expect(await ask("b")).toBe("0");
+    expect(await campaign("b")).toBe("0");
     expect(await run(RESIGN, "a")).toMatch(VACANT);
-    expect(await ask("b")).toBe("1");
+    expect(await campaign("b")).toBe("1");
   });
 
   it("a late renewal does not elect a leader that has resigned", async () => {
-    await ask("a");
+    await campaign("a");
     await run(RESIGN, "a");
     expect(await run(CAMPAIGN, "a", "1", String(TERM_MS))).toMatch(VACANT);
     expect(await send("EXISTS", KEY)).toBe(0);
@@ -134,13 +141,13 @@ export function testCounterElection(send: Send): void {
 
   it("looking at the office does not count", async () => {
     expect(await run(READ_LEADER)).toMatch(VACANT);
-    await leave("4", "a:host 7");
+    await storeOffice("4", "a:host 7");
     expect(await run(READ_LEADER)).toMatch(/^0 \d{4} \d{16} 1735689600000000 a:host 7$/);
     expect(await count()).toBe("4");
   });
 
-  it("the office is not a key of the plain pattern", async () => {
+  it("a campaign fails on a key of another type", async () => {
     await send("INCR", KEY);
-    await expect(ask("a")).rejects.toThrow(/WRONGTYPE/);
+    await expect(campaign("a")).rejects.toThrow(/WRONGTYPE/);
   });
 }

@@ -47,6 +47,12 @@ describe.each([
     });
   });
 
+  it(`${command} stores all digits of a large token`, () => {
+    node.advance(1_760_000_000_000 - START_MS);
+    expect(setKeys("1760000000000001")).toBe(1);
+    expect(node.dump()["fence:a"]?.value).toBe("1760000000000001");
+  });
+
   it(`${command} touches no fence if a key has another holder`, () => {
     node.set("b", "other", 500);
     node.expectNoChange(() => expect(setKeys(NOW)).toBe("held 500 other"));
@@ -79,6 +85,11 @@ it("an acquisition whose token is too small returns the fence, even if the node'
   node.set("fence:a", "43", 500);
   expect(acquire("42")).toBe("fence 43");
   expect(node.dump()).toEqual({ ...HELD, "fence:a": { value: "43", remainingMs: 500 } });
+});
+
+it("an acquisition stores a token that differs from the node's time by exactly the bound", () => {
+  expect(acquire("11000000")).toBe(1);
+  expect(node.dump()["fence:a"]?.value).toBe("11000000");
 });
 
 it.each(["11000001", "9007199254740993", "1e+21", "-9000001"])(
@@ -152,5 +163,6 @@ it("a read confirms the caller's keys unless a fence shows that a later holder h
     expect(read("43")).toBe("held 1000 mine");
     expect(read("42")).toBe("held 1000 mine");
     expect(read("41")).toBe("");
+    expect(read("9")).toBe("");
   });
 });

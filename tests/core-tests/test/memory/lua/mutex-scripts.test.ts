@@ -99,7 +99,7 @@ it.each([[["a"]], [BOTH]])(
   },
 );
 
-it("an acquisition with another option than lines does not mistake its second key for a line", () => {
+it("an acquisition with an option other than lines does not mistake its second key for a line", () => {
   expect(acquire(BOTH, "mine", 1_000, ...WAKE)).toBe(1);
   expect(node.execute(["MGET", ...BOTH])).toEqual(["mine", "mine"]);
 });
@@ -108,6 +108,15 @@ it("an acquisition with an empty line does not take another holder's key", () =>
   node.set("a", "other", 500);
   node.expectNoChange(() => {
     expect(acquire(WITH_LINE, "mine", 1_000, ...LINE)).toMatch(withLineStatus(0, "held 500 other"));
+  });
+});
+
+it("an acquisition ignores a line whose key has another type", () => {
+  node.execute(["HSET", "line", "field", "value"]);
+  expect(acquire(WITH_LINE, "mine", 1_000, ...LINE)).toBe(1);
+  expect(node.dump()).toEqual({
+    a: { value: "mine", remainingMs: 1_000 },
+    line: { value: { field: "value" }, remainingMs: null },
   });
 });
 
@@ -207,6 +216,14 @@ it("a read reports the first key of another holder, even if it never expires", (
   node.set("a", "other");
   node.set("b", "third", 400);
   node.expectNoChange(() => expect(read(BOTH, "mine", 0)).toBe("held -1 other"));
+});
+
+it("an acquisition and a read report which key is taken in the status of the line", () => {
+  const keys = [...BOTH, "line"];
+  const secondKeyIsTaken = /^line( \d+){4} 2 1 held 500 other$/;
+  node.set("b", "other", 500);
+  expect(acquire(keys, "mine", 1_000, ...waiter(1))).toMatch(secondKeyIsTaken);
+  node.expectNoChange(() => expect(read(keys, "mine", 0, ...LINE)).toMatch(secondKeyIsTaken));
 });
 
 it("a read counts the waiters", () => {

@@ -93,22 +93,22 @@ it("a late extension of once does not bring back its lock", () => {
 describe.each([
   ["without the key of a tombstone", store],
   ["with the key of a tombstone", storeWithTombstone],
-])("%s", (_, storeResult) => {
-  it("storing a result frees the lock and publishes that", () => {
+])("%s", (variant, storeResult) => {
+  it(`${variant}, storing a result frees the lock and publishes that`, () => {
     acquire("always");
     expect(storeResult()).toBe("stored");
     expect(node.dump()).toEqual({ fence: FENCE, record: STORED });
     expect(node.published).toEqual(["freed"]);
   });
 
-  it("a node that never granted the lock stores the result, and leaves a rival's key alone", () => {
+  it(`${variant}, a node that never granted the lock stores the result, and leaves a rival's key alone`, () => {
     node.set("lock", "other", 300);
     expect(storeResult()).toBe("stored");
     expect(node.dump()).toEqual({ lock: { value: "other", remainingMs: 300 }, record: STORED });
     expect(node.published).toEqual([]);
   });
 
-  it("a repeated command recognises its own record and does not prolong it, even after a later holder", () => {
+  it(`${variant}, a repeated command recognises its own record and does not prolong it, even after a later holder`, () => {
     storeResult();
     node.advance(400);
     node.expectNoChange(() => expect(storeResult()).toBe("stored"));
@@ -120,7 +120,7 @@ describe.each([
     ["fence", "43"],
     ["record", NEWER],
   ])(
-    "a late result is not stored over a later holder's %s, but its lock is freed",
+    `${variant}, a late result is not stored over a later holder's %s, but its lock is freed`,
     (key, value) => {
       node.set("lock", "mine", 1_000);
       node.set(key, value, 500);
@@ -129,11 +129,18 @@ describe.each([
     },
   );
 
-  it("a result replaces an older record that would not have outlived it, and leaves no tombstone", () => {
+  it(`${variant}, a result replaces an older record that would not have outlived it, and leaves no tombstone`, () => {
     node.set("record", OLDER, 5_000);
     expect(storeResult()).toBe("stored");
     expect(node.dump()).toEqual({ record: STORED });
   });
+});
+
+it("a result from an earlier lease is compared with the fence and the record by its current token", () => {
+  node.set("record", "42 100 ", 500);
+  acquire("always");
+  expect(storeWithTombstone({ firstToken: 39 })).toBe("stored");
+  expect(node.dump()).toEqual({ fence: FENCE, record: STORED });
 });
 
 it("a result that replaces a longer-lived record leaves a tombstone for the rest of that time", () => {
@@ -149,6 +156,25 @@ it("a result leaves no tombstone if its command has no key for one", () => {
   node.set("record", OLDER, 8_000);
   expect(store()).toBe("stored");
   expect(node.dump()).toEqual({ record: STORED });
+});
+
+it("a tombstone has all digits of a large token", () => {
+  const token = "1760000000000002";
+  const options = [
+    "token",
+    token,
+    "firstToken",
+    token,
+    "record",
+    `${token} 0 own`,
+    "recordTtl",
+    500,
+  ];
+  node.set("record", "1760000000000001 0 older", 8_000);
+  expect(node.run(scripts.ONCE_STORE, [...KEYS, "tombstone"], "mine", 0, ...options)).toBe(
+    "stored",
+  );
+  expect(node.dump()["tombstone"]).toEqual({ value: "1760000000000001 0 ", remainingMs: 8_000 });
 });
 
 it("a new tombstone never shortens the life of an earlier one", () => {

@@ -222,12 +222,15 @@ it("a reader passes the announcement of a writer that stands behind it in the li
   expect(node.dump()).toMatchObject(shared(1_000, { other: 500, mine: 1_000 }));
 });
 
-it("a reader that a writer keeps out learns that it would be the first in the line", () => {
+it.each([
+  ["holds the lock", () => node.set("lock", "writer", 500), "held 500 writer"],
+  ["has announced itself", () => announce("writer", 500), "held 500 waiting"],
+])("a reader learns that it would be the first in the line if a writer %s", (_, block, denial) => {
   const keys = [...KEYS, "writers", "line"];
-  node.set("lock", "writer", 500);
+  block();
   node.expectNoChange(() => {
     const reply = node.run(scripts.READER_ACQUIRE, keys, "mine", 1_000, ...LINE, "role", "reader");
-    expect(reply).toMatch(withLineStatus(0, "held 500 writer"));
+    expect(reply).toMatch(withLineStatus(0, denial));
   });
 });
 

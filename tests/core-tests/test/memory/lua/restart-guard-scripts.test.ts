@@ -89,12 +89,19 @@ describe.each([
   });
 });
 
+it("a node that abstains takes no permit, however many are free", () => {
+  const keys = ["a", "b", "c", "marker"];
+  expectAbstention(() => node.run(scripts.PERMIT_ACQUIRE, keys, "mine", 1_000, ...guard()));
+});
+
 it("a node that abstains confirms no lock by owner, but still names another holder", () => {
   expectAbstention(extendByOwner);
   node.set("lock", "old:other", 500);
   node.expectNoChange(() => expect(extendByOwner()).toBe("held 500 old:other"));
   node.set("lock", "old:tab", 500);
   expect(extendByOwner).toThrow(/^UNGUARDED /);
+  // The owner's key is extended anyway. Without a vote, it can only keep others out.
+  expect(node.dump()).toEqual({ lock: { value: "new:tab", remainingMs: 1_000 } });
 });
 
 it("a trusted node extends a lock by owner", () => {
@@ -129,6 +136,12 @@ it("the first examination starts the quarantine, and later ones report what rema
   node.expectNoChange(() => expect(examine()).toBe(`${serverId()} 3000`));
   node.advance(4_000);
   node.expectNoChange(() => expect(examine()).toBe(`${serverId()} 0`));
+});
+
+it("an examination rounds the rest of the quarantine up", () => {
+  examine();
+  node.advance(QUARANTINE_MS - 0.5);
+  node.expectNoChange(() => expect(examine()).toBe(`${serverId()} 1`));
 });
 
 it("trusting a node ends its quarantine, and a late examination does not start another", () => {

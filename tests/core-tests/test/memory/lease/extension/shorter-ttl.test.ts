@@ -18,7 +18,7 @@ const lock: Use = (redlock, work) => redlock.using("a", work);
 const write: Use = (redlock, work) => new ReadWriteLock(redlock, "a").write.using(work);
 
 /** Each kind of lock, and what conflicts with it if that is another kind. */
-const KINDS: [kind: string, use: Use, oppose?: Use][] = [
+const KINDS: [kind: string, use: Use, useAsRival?: Use][] = [
   ["a mutex", lock],
   ["a fenced mutex", (redlock, work) => redlock.using("a", { fencing: true }, work)],
   ["several resources", (redlock, work) => redlock.using(["a", "b"], work)],
@@ -36,7 +36,7 @@ const KINDS: [kind: string, use: Use, oppose?: Use][] = [
 
 it.for(KINDS)(
   "an extension never shortens the deadline or the keys of %s",
-  async ([, use, oppose = use]) => {
+  async ([, use, useAsRival = use]) => {
     const setup = createSetup(3);
     const readKeys = () => setup.nodes.map(({ memory }) => memory.dump());
     const sleep = (ms: number) =>
@@ -53,7 +53,7 @@ it.for(KINDS)(
         expect(readKeys()).toEqual(keys);
 
         await sleep(3_000);
-        const rival = oppose(setup.redlock({ waitMs: 0 }), async () => {});
+        const rival = useAsRival(setup.redlock({ waitMs: 0 }), async () => {});
         await expect(rival).rejects.toMatchObject({ code: "RESOURCE_HELD" });
       }),
     );
