@@ -17,8 +17,11 @@ import { runBlock } from "../../core-tests/test/docs/run-block.ts";
 
 export const CACHE: string = fileURLToPath(new URL("../.cache", import.meta.url));
 
+let importCount = 0;
+
+/** Each import gets its own folder, because a cached module would ignore `edit`. */
 export const importBlock = <Exports>(name: string, edit?: (code: string) => string) =>
-  runBlock<Exports>("docs/guides/nestjs.md", name, CACHE, edit);
+  runBlock<Exports>("docs/guides/nestjs.md", name, `${CACHE}/${importCount++}`, edit);
 
 /** Applies decorators as TypeScript does if they are written in this order. */
 export function decorate({ prototype }: Type, method: string, ...decorators: unknown[]): void {
