@@ -37,6 +37,8 @@ const KINDS: [kind: string, use: Use, useAsRival?: Use][] = [
 it.for(KINDS)(
   "an extension never shortens the deadline or the keys of %s",
   async ([, use, useAsRival = use]) => {
+    // `runScheduled` and `once` can return without running the work.
+    expect.assertions(3);
     const setup = createSetup(3);
     const readKeys = () => setup.nodes.map(({ memory }) => memory.dump());
     const sleep = (ms: number) =>
