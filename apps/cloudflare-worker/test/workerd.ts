@@ -16,7 +16,12 @@ export class Workerd implements AsyncDisposable {
   readonly log: string[] = [];
   readonly #miniflare: Miniflare;
 
-  private constructor(app: string, sender: string, bindings: Record<string, string>) {
+  private constructor(
+    app: string,
+    sender: string,
+    bindings: Record<string, string>,
+    compatibilityFlags: string[],
+  ) {
     const { log } = this;
     this.#miniflare = new Miniflare({
       cf: false,
@@ -25,7 +30,7 @@ export class Workerd implements AsyncDisposable {
       },
       workers: [
         { name: "sender", ...worker(sender), serviceBindings: { APP: "app" } },
-        { name: "app", ...worker(app), bindings },
+        { name: "app", ...worker(app), bindings, compatibilityFlags },
       ],
     });
   }
@@ -35,8 +40,17 @@ export class Workerd implements AsyncDisposable {
     bindings: Record<string, string>,
     edit = (code: string) => code,
   ): Promise<Workerd> {
-    const [app, sender] = await Promise.all([bundle("probe.ts"), bundle("sender.ts")]);
-    const workerd = new Workerd(edit(app), sender, bindings);
+    const app = edit(await bundle("probe.ts"));
+    return Workerd.startBundle(app, bindings, COMPATIBILITY.compatibilityFlags);
+  }
+
+  /** Starts any bundled Worker in place of the app. */
+  static async startBundle(
+    app: string,
+    bindings: Record<string, string>,
+    compatibilityFlags: string[],
+  ): Promise<Workerd> {
+    const workerd = new Workerd(app, await bundle("sender.ts"), bindings, compatibilityFlags);
     await workerd.#miniflare.ready;
     return workerd;
   }
@@ -103,7 +117,7 @@ export const bundle = (file: string): Promise<string> =>
   bundleInput({ entryPoints: [WORKERS + file] });
 
 export const bundleText = (contents: string): Promise<string> =>
-  bundleInput({ stdin: { contents, resolveDir: WORKERS } });
+  bundleInput({ stdin: { contents, loader: "ts", resolveDir: WORKERS } });
 
 /** Bundles as wrangler does: with the packages as they are built. */
 async function bundleInput(input: Pick<BuildOptions, "entryPoints" | "stdin">): Promise<string> {
