@@ -40,29 +40,9 @@ const ask = async (path: string) => {
   return (await (await miniflare.dispatchFetch(`http://platform.test${path}`)).json()) as never;
 };
 
-interface Look {
-  /** The time from just before the acquisition to the lease's deadline, by a running clock. */
-  readonly lastsMs: number;
-  readonly ageMs: number;
-  readonly remainingMs: number;
-  readonly held: boolean;
-  readonly aborted: boolean;
-}
-
 it("requests in one isolate can share a Redlock", async () => {
   const turns = Array.from({ length: 5 }, () => ask("/turn"));
   expect(await Promise.all(turns)).toEqual(Array(5).fill("done"));
-});
-
-it("while a Worker's clocks stand still, an expired lease looks held until the next I/O", async () => {
-  const looks: { before: Look; afterWork: Look; afterInput: Look } = await ask("/clocks");
-  const { before, afterWork, afterInput } = looks;
-  // A clock that was late when the lease was asked for makes it shorter, never longer.
-  expect(before).toMatchObject({ held: true, aborted: false });
-  expect(before.lastsMs).toBeLessThan(2_000);
-  expect(afterWork.ageMs).toBeGreaterThanOrEqual(2_100);
-  expect(afterWork).toMatchObject({ held: true, aborted: false, remainingMs: before.remainingMs });
-  expect(afterInput).toMatchObject({ held: false, aborted: true, remainingMs: 0 });
 });
 
 it("a detached ctx.waitUntil causes one warning, and the fix that it names causes none", async () => {

@@ -13,59 +13,7 @@ const make = ({ UPSTASH_URLS, UPSTASH_TOKENS }: Bindings): Redlock => {
   return new Redlock(clients.map((client) => upstashNode(client)));
 };
 
-const realNow = Date.now.bind(Date);
-const realFetch = fetch;
-const realTimeout = setTimeout;
-
-/**
- * Makes both clocks stand still between I/O, as they do at Cloudflare (and not in workerd when it is run
- * anywhere else): they show when the last answer came, or the last timer fired.
- */
-function standStill(): void {
-  let shownMs = realNow();
-  const look = () => {
-    shownMs = realNow();
-  };
-  Date.now = () => shownMs;
-  performance.now = () => shownMs;
-  globalThis.fetch = async (...request: Parameters<typeof fetch>) => {
-    const response = await realFetch(...request);
-    look();
-    return response;
-  };
-  globalThis.setTimeout = ((run: () => void, ms?: number) =>
-    realTimeout(() => {
-      look();
-      run();
-    }, ms)) as typeof setTimeout;
-}
-
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
-
-function compute(ms: number): void {
-  const endMs = realNow() + ms;
-  while (realNow() < endMs);
-}
-
-/** What a lease of 2,000 ms says before and after work of 2,100 ms without I/O, and after the next I/O. */
-async function leaseAndCompute(redlock: Redlock) {
-  // Opens the connections, so that the first attempt below succeeds.
-  await redlock.using("computing", () => {});
-  const askedMs = realNow();
-  const lease = await redlock.acquire("computing", { ttlMs: 2_000 });
-  const look = () => ({
-    lastsMs: lease.deadline - askedMs,
-    ageMs: realNow() - askedMs,
-    remainingMs: lease.remainingMs(),
-    held: lease.isHeld(),
-    aborted: lease.signal.aborted,
-  });
-  const before = look();
-  compute(2_100);
-  const afterWork = look();
-  await pause(0);
-  return { before, afterWork, afterInput: look() };
-}
 
 /** Passes `ctx.waitUntil` inside a function, and then twice by itself. Logs to the same stream as Redlatch. */
 async function passWaitUntil(redlock: Redlock, ctx: ExecutionContext): Promise<unknown> {
@@ -99,10 +47,6 @@ let shared: Redlock | undefined;
 export default {
   async fetch(request, env, ctx): Promise<Response> {
     const { pathname } = new URL(request.url);
-    if (pathname === "/clocks") {
-      standStill();
-      return Response.json(await leaseAndCompute(make(env)));
-    }
     if (pathname === "/wait-until") return Response.json(await passWaitUntil(make(env), ctx));
     if (pathname === "/election") {
       return Response.json({ atModuleLevel, inRequest: tryCreatingElection() });

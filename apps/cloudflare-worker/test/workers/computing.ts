@@ -1,0 +1,64 @@
+import { Redis } from "@upstash/redis/cloudflare";
+import { once, Redlock, type RedlockError, type RedlockOptions } from "redlatch";
+import { upstashNode } from "redlatch/upstash";
+import { compute, freezeClocks } from "./frozen-clocks.ts";
+
+interface Bindings {
+  readonly DATABASE: { readonly url: string; readonly token: string };
+  readonly SCENARIO: string;
+  readonly COMPUTE_MS: number;
+  readonly OPTIONS: RedlockOptions;
+}
+
+const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+
+/** Where the computation takes place. Each scenario resolves with true if its lock seemed to work. */
+const SCENARIOS: Record<string, (redlock: Redlock, ms: number) => Promise<boolean>> = {
+  "before tryUsing": async (redlock, ms) => {
+    compute(ms);
+    return (await redlock.tryUsing("report", () => {})).ran;
+  },
+  "before using": (redlock, ms) => {
+    compute(ms);
+    return redlock.using("report", () => true);
+  },
+  "before extend": (redlock, ms) =>
+    redlock.using("report", async (lease) => {
+      compute(ms);
+      await lease.extend();
+      return lease.isHeld();
+    }),
+  "before a timer and isHeld": (redlock, ms) =>
+    redlock.using("report", async (lease) => {
+      compute(ms);
+      await pause(0);
+      return lease.isHeld();
+    }),
+  "while an extension is due": (redlock, ms) =>
+    redlock.using("report", async (lease) => {
+      const { deadline } = lease;
+      await pause(lease.remainingMs() / 4);
+      compute(ms);
+      while (lease.isHeld() && lease.deadline === deadline) await pause(100);
+      return lease.isHeld();
+    }),
+  "inside tryUsing": async (redlock, ms) =>
+    (await redlock.tryUsing("report", () => compute(ms))).ran,
+  "inside once": async (redlock, ms) =>
+    (await once(redlock, "report", { keepMs: 60_000 }, () => compute(ms))).ran,
+};
+
+/** Runs one scenario with Cloudflare's clocks, and responds with its result or error code, and the warnings. */
+export default {
+  async fetch(_request, { DATABASE, SCENARIO, COMPUTE_MS, OPTIONS }): Promise<Response> {
+    const warnings: string[] = [];
+    console.warn = (text) => warnings.push(text);
+    freezeClocks();
+    const nodes = [upstashNode(new Redis(DATABASE))];
+    const redlock = new Redlock(nodes, { ...OPTIONS, onLost: "throw" });
+    const result = await SCENARIOS[SCENARIO]!(redlock, COMPUTE_MS).catch(
+      (error: RedlockError) => error.code,
+    );
+    return Response.json({ result, warnings });
+  },
+} satisfies ExportedHandler<Bindings>;
