@@ -29,7 +29,11 @@ function start(): void {
     console.log(`listening on port ${address.port} of ${address.hostname}`);
   const server = Deno.serve({ hostname, port, onListen }, handler);
 
+  let isStopping = false;
   async function stop(): Promise<void> {
+    // Ctrl-C can arrive twice: from the terminal and from the package manager.
+    if (isStopping) return;
+    isStopping = true;
     // The server stops first, because `close` refuses the requests that still wait for their lock.
     const timeLimit = new Promise((resolve) => setTimeout(resolve, SHUTDOWN_MS));
     await Promise.race([server.shutdown(), timeLimit]);

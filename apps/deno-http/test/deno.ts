@@ -78,7 +78,7 @@ export class Instance {
   }
 
   /** Sends a signal and gives the exit code; null where the signal ended the process. */
-  async end(signal: "SIGTERM" | "SIGKILL"): Promise<unknown> {
+  async end(signal: NodeJS.Signals): Promise<unknown> {
     this.#child.kill(signal);
     const [code] = await this.#ended;
     return code;

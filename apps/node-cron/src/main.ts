@@ -54,6 +54,8 @@ function start(): void {
   });
 
   async function stop(why: string): Promise<void> {
+    // Ctrl-C can arrive twice: from the terminal and from the package manager.
+    if (stopping.signal.aborted) return;
     log("stopping", { why });
     cron.stop();
     stopping.abort(new Error(`${replica} shuts down`));
@@ -64,8 +66,7 @@ function start(): void {
     // Ends the process even if the job ignores its signal. Its lock then expires.
     process.exit();
   }
-  // Only once, so that a second signal ends the process at once.
-  for (const name of ["SIGTERM", "SIGINT"]) process.once(name, () => void stop(name));
+  for (const name of ["SIGTERM", "SIGINT"]) process.on(name, () => void stop(name));
   log("waiting", { job: jobName, schedule, next: cron.nextRun() });
 }
 

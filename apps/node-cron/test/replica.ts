@@ -52,7 +52,7 @@ export class Replica {
     this.name = name;
     this.#child = start({ ...env, REPLICA: name }, skewMs);
     this.#child.stderr.pipe(process.stderr);
-    this.#ended = once(this.#child, "exit");
+    this.#ended = once(this.#child, "close");
     createInterface({ input: this.#child.stdout }).on("line", (line) => {
       this.#events.push(JSON.parse(line).event);
     });
@@ -63,8 +63,12 @@ export class Replica {
     await pollUntil(`${this.name} says ${event}`, told, { timeoutMs: 30_000, intervalMs: 20 });
   }
 
+  countEvents(event: string): number {
+    return this.#events.filter((logged) => logged === event).length;
+  }
+
   /** Sends a signal and gives the exit code; null where the signal ended the process. */
-  async end(signal: "SIGTERM" | "SIGKILL"): Promise<unknown> {
+  async end(signal: NodeJS.Signals): Promise<unknown> {
     this.#child.kill(signal);
     const [code] = await this.#ended;
     return code;

@@ -26,7 +26,7 @@ afterEach(async () => {
 async function startReplicas(
   names: readonly string[],
   lockTtlMs: number,
-  { mode = "ticks", skewsMs = [] }: { mode?: string; skewsMs?: readonly number[] } = {},
+  { mode = "ticks", skewsMs = [] as number[], nodeOptions = "" } = {},
 ): Promise<void> {
   const settings = {
     REDIS_URLS: pool.servers.map(({ url }) => url).join(","),
@@ -34,6 +34,7 @@ async function startReplicas(
     SCHEDULE,
     MODE: mode,
     LOCK_TTL_MS: String(lockTtlMs),
+    NODE_OPTIONS: nodeOptions,
   };
   replicas = names.map((name, index) => new Replica(name, settings, skewsMs[index]));
   await Promise.all(replicas.map((replica) => replica.said("waiting")));
@@ -120,6 +121,28 @@ it("a job with a leader stays on one replica, and moves to the next one when tha
   await Promise.all(replicas.map((replica) => replica.end("SIGTERM")));
   for (const [, states] of endpoint.byTick()) expect(states).toHaveLength(1);
 });
+
+it.each([
+  ["ticks", "SIGINT", "SIGINT"],
+  ["ticks", "SIGINT", "SIGTERM"],
+  ["leader", "SIGTERM", "SIGTERM"],
+] as const)(
+  "in the mode %s, a replica that gets %s and then %s stops once and releases its lock",
+  async (mode, first, second) => {
+    // The replica sends itself the second signal, so that it always arrives during the shutdown.
+    const preload = `process.once("${first}", () => process.nextTick(() => process.kill(process.pid, "${second}")));`;
+    const nodeOptions = `--import=data:text/javascript,${encodeURIComponent(preload)}`;
+    endpoint.hold(1);
+    await startReplicas(["one"], 60_000, { mode, nodeOptions });
+    const replica = findRunner(await called("a tick is under way", () => true));
+    const listLocks = async () =>
+      (await Promise.all(pool.servers.map((server) => server.command("KEYS", "lock:*")))).flat();
+    expect(await listLocks()).not.toEqual([]);
+    expect(await replica.end(first)).toBe(0);
+    expect(replica.countEvents("stopping")).toBe(1);
+    expect(await listLocks()).toEqual([]);
+  },
+);
 
 it("no tick runs twice, even if the replicas' clocks differ by more than a run takes", async () => {
   await startReplicas(["ahead", "right", "behind"], 10_000, { skewsMs: [1_200, 0, -1_200] });

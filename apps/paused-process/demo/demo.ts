@@ -15,7 +15,7 @@ const overdue = setTimeout(() => {
   process.exit(1);
 }, LIMIT_MS);
 // On exit, the watchdog ends the servers, and a listener ends the writers.
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 
 type Log = (who: string, text: string) => void;
 

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { Agent, request } from "node:http";
 import { text } from "node:stream/consumers";
-import { Redlock } from "@redlatch/core";
+import { type Lease, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import {
   freePort,
@@ -13,7 +13,7 @@ import {
 } from "@redlatch/test-servers";
 import { Queue } from "bullmq";
 import { Redis } from "ioredis";
-import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { buildProgram } from "./run-block.ts";
 
 const GUIDE = "docs/guides/recipes.md";
@@ -41,15 +41,18 @@ afterAll(async () => {
 });
 
 /** Ends the program like a platform, and returns how it ended. */
-async function end({ stderr }: ScriptProcess): Promise<unknown> {
-  program?.kill("SIGTERM");
+async function end(
+  { stderr }: ScriptProcess,
+  signal: NodeJS.Signals = "SIGTERM",
+): Promise<unknown> {
+  program?.kill(signal);
   const [complaints, [code]] = await Promise.all([text(stderr), once(program!, "close")]);
   return { complaints, code };
 }
 
-/** Gives a recipe another time limit for its shutdown. */
+/** Gives a recipe another time limit for its shutdown, and has it print "stopping" when that time begins. */
 const setTimeLimit = (code: string, ms: number): string =>
-  code.replace("sleep(10_000)", `sleep(${ms})`);
+  code.replace("sleep(10_000)", `(console.log("stopping"), sleep(${ms}))`);
 
 /** Starts the Express recipe with the routes of `shutdown-routes.mjs`. */
 async function startExpressWithRoutes(timeLimitMs: number) {
@@ -227,6 +230,51 @@ it("the BullMQ recipe marks a job as completed that finishes after the time limi
   await once(program.stdout, "data");
   expect(await end(program)).toEqual({ complaints: "", code: 0 });
   expect(await job.getState()).toBe("completed");
+});
+
+describe.each([
+  ["SIGINT", "SIGINT"],
+  ["SIGTERM", "SIGTERM"],
+  ["SIGINT", "SIGTERM"],
+] as const)("after %s and then %s", (first, second) => {
+  /** Sends both signals while the recipe waits for `lease`'s lock, and then releases it. */
+  async function expectOneShutdown(recipe: ScriptProcess, lease: Lease): Promise<void> {
+    let printed = "";
+    recipe.stdout.on("data", (data) => {
+      printed += data;
+    });
+    const inspect = () => other.inspect(lease.resources[0]!);
+    await expect.poll(inspect).toHaveProperty("waiters", 1);
+    const ended = end(recipe, first);
+    await expect.poll(() => printed).toContain("stopping");
+    recipe.kill(second);
+    await lease.release();
+    expect(await ended).toEqual({ complaints: "", code: 0 });
+    expect(printed.match(/stopping/g)).toHaveLength(1);
+    expect(await inspect()).toHaveProperty("verdict", "free");
+  }
+
+  const id = `${first}-${second}`;
+
+  it("the Express recipe shuts down once, and finishes its request", async () => {
+    const { server, post } = await startExpressWithRoutes(60_000);
+    const lease = await other.acquire(`invoice:${id}`);
+    const waiting = post(`/invoices/${id}/pdf`);
+    await expectOneShutdown(server, lease);
+    expect(await waiting).toBe(200);
+  });
+
+  it("the BullMQ recipe shuts down once, and finishes its job", async () => {
+    const queue = new Queue(id, { connection: { url } });
+    onTestFinished(() => queue.close());
+    const edit = (code: string) => setTimeLimit(code, 60_000).replace('"invoices"', `"${id}"`);
+    const worker = await buildProgram(GUIDE, "bullmq-worker.ts", edit);
+    program = spawnScript(worker, [], { REDIS_URL: url });
+    const lease = await other.acquire(`customer:${id}`);
+    const job = await queue.add("charge", { customer: id });
+    await expectOneShutdown(program, lease);
+    expect(await job.getState()).toBe("completed");
+  });
 });
 
 it.each(["bullmq-worker.ts", "express-server.ts"])(
