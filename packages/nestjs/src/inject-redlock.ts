@@ -17,6 +17,6 @@ export function readRedlock(object: unknown, prototype: object, key: string | sy
   if (redlock) return redlock;
   const { name } = prototype.constructor;
   throw new TypeError(
-    `${name}.${String(key)} has no Redlock: list ${name} in the providers of a module or testing module instead of creating it with new. Call the method on that object, and not from its constructor`,
+    `${name}.${String(key)} has no Redlock: list ${name} in the providers of a module or testing module instead of creating it with new. Call the method on that object, and not from its constructor. If the constructor has a forwardRef parameter, its callbacks and the class's arrow-function fields keep a temporary "this": create the callback in onModuleInit instead`,
   );
 }

@@ -106,7 +106,9 @@ function createRedlock({ node, settings }: Server, options: RedlockOptions): Red
 /** Names the missing permissions, if the server has refused a command for that reason. */
 function advice({ settings, link }: Server, reason: string, feature: Feature): string {
   if (!isForbidden(reason)) return "";
-  const permissions = listPermissions(feature, settings);
-  const needsWait = feature === "locks" && link.minReplicas > 0;
-  return `. The ACL user needs ${permissions}${needsWait ? " +wait" : ""}`;
+  const text = `. The ACL user needs ${listPermissions(feature, settings)}`;
+  if (feature === "locks" && link.minReplicas > 0) return `${text} +wait`;
+  if (feature === "wakeUps")
+    return `${text} (leave out the & pattern if the user can access all channels, which is the default on Redis 6)`;
+  return text;
 }

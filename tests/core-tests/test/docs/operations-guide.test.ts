@@ -13,6 +13,7 @@ import { ioredisNode } from "@redlatch/ioredis";
 import { pollUntil, type RealServer, requireProgram, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { callRedlatch } from "../../../../packages/cli/test/call-redlatch.ts";
 
 const guide = readFileSync(new URL("../../../../docs/operations.md", import.meta.url), "utf8");
 const [, section = ""] = guide.split("## Permissions (ACL)");
@@ -132,6 +133,18 @@ describe.each([
 
   it("the server accepts every rule that the guide prints", async () => {
     expect(await addUser("all", ALL_RULES)).toBe("OK");
+  });
+
+  it("the rules that doctor suggests for wake-ups work, and it says what to leave out on Redis 6", async () => {
+    await addUser("polling", rulesFor("locks"));
+    const REDIS_URL = `redis://polling:secret@${server.host}:${server.port}`;
+    const examine = async () =>
+      (await callRedlatch("doctor --only wake-ups", { REDIS_URL }).ended).text;
+    const advice = /needs (.*) \(leave out the & pattern .* on Redis 6\)/;
+    const report = await examine();
+    expect(report).toMatch(advice);
+    await addUser("polling", advice.exec(report)![1]!.split(" "));
+    expect(await examine()).toMatch(/^ok +wake-ups$/m);
   });
 
   it.each(Object.entries(USES))(
