@@ -142,6 +142,20 @@ it("an old key on a restarted node does not count for its owner, with the restar
   await setup.run(releaseByOwner(first, "a", alice));
 });
 
+it("refused heartbeats keep an owner's old key alive, and succeed after the quarantine", async () => {
+  const setup = createSetup(1);
+  const [first] = createProcesses(setup, { restartGuard: { maxTtlMs: 10_000 } });
+  setup.occupy([0], 5_000, "t999:alice");
+  const results: unknown[] = [];
+  for (let heartbeat = 0; heartbeat < 5; heartbeat++) {
+    results.push(await setup.run(extendByOwner(first, "a", alice)).catch(({ code }) => code));
+    await setup.clock.advance(4_000);
+  }
+  expect(results.slice(0, 3)).toEqual(Array(3).fill("QUORUM_UNREACHABLE"));
+  expect(results.at(-1)).toBe(true);
+  await setup.run(releaseByOwner(first, "a", alice));
+});
+
 it.each([
   [9_890, true],
   [9_900, "QUORUM_UNREACHABLE"],

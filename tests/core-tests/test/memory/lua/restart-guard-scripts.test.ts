@@ -100,7 +100,8 @@ it("a node that abstains confirms no lock by owner, but still names another hold
   node.expectNoChange(() => expect(extendByOwner()).toBe("held 500 old:other"));
   node.set("lock", "old:tab", 500);
   expect(extendByOwner).toThrow(/^UNGUARDED /);
-  // The owner's key is extended anyway. Without a vote, it can only keep others out.
+  // The owner's key is extended anyway, so refused heartbeats keep an old key alive, and succeed after the quarantine.
+  // Exclusion holds, but the owner does not learn whether another owner held the lock in between.
   expect(node.dump()).toEqual({ lock: { value: "new:tab", remainingMs: 1_000 } });
 });
 
