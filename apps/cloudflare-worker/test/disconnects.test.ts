@@ -49,7 +49,13 @@ async function startWorker(code: string, flags: string[] = []) {
   async function disconnectDuring(phase: string): Promise<void> {
     if (phase === "the acquisition") database.delay(1_000);
     const hasBegun = phase === "the acquisition" ? isLocked : async () => target.began.length > 0;
-    await workerd.hangUp("report", pollUntil(`${phase} begins`, hasBegun, { timeoutMs: 30_000 }));
+    const begun = pollUntil(`${phase} begins`, hasBegun, { timeoutMs: 30_000 });
+    // Holds back the acquisition's reply until the client has left.
+    await workerd.hangUp(
+      "report",
+      begun.then(() => database.halfOpen()),
+    );
+    database.heal();
   }
   return { target, finishRequest, isLocked, disconnectDuring, readLog: () => workerd.log.join("") };
 }

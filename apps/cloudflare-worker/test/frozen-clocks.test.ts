@@ -18,8 +18,6 @@ async function runScenario(scenario: string, computeMs: number, options = {}): P
   onTestFinished(() => pool.stop());
   const database = await restServer(pool.servers[0]!);
   onTestFinished(() => database.stop());
-  // Over a real network, no reply arrives before a timer that is already due.
-  database.delay(200);
   const miniflare = new Miniflare({
     ...worker(await bundle("computing.ts")),
     cf: false,
@@ -52,6 +50,7 @@ it("with the default timeout, a Worker's computation can use up all attempts of 
 
 it.each([
   ["before using", 1_500],
+  ["while an extension is due", 2_000],
   ["inside tryUsing", 3_000],
   ["inside once", 1_500],
 ])(

@@ -37,7 +37,8 @@ const SCENARIOS: Record<string, (redlock: Redlock, ms: number) => Promise<boolea
   "while an extension is due": (redlock, ms) =>
     redlock.using("report", async (lease) => {
       const { deadline } = lease;
-      await pause(lease.remainingMs() / 4);
+      // The extension is due after a third of the TTL.
+      await pause(lease.remainingMs() * 0.3);
       compute(ms);
       while (lease.isHeld() && lease.deadline === deadline) await pause(100);
       return lease.isHeld();

@@ -22,6 +22,7 @@ export function freezeClocks(): void {
   let timers: Timer[] = [];
   let lastId = 0;
   let realTimer: number | null = null;
+  const getNextDueMs = () => timers[0]?.dueMs ?? Infinity;
 
   function setTimers(pending: Timer[]): void {
     timers = pending.toSorted((one, other) => one.dueMs - other.dueMs);
@@ -44,10 +45,13 @@ export function freezeClocks(): void {
   }) as typeof setTimeout;
   globalThis.clearTimeout = (id) => setTimers(timers.filter((timer) => timer.id !== id));
   globalThis.fetch = async (...request: Parameters<typeof fetch>) => {
+    const sentMs = realNow();
     try {
       return await realFetch(...request);
     } finally {
-      shownMs = Math.max(shownMs, Math.min(realNow(), timers[0]?.dueMs ?? Infinity));
+      // Timers that were already due fire before a distant server responds. A local one would race with them.
+      while (getNextDueMs() < sentMs) await scheduler.wait(1);
+      shownMs = Math.max(shownMs, Math.min(realNow(), getNextDueMs()));
     }
   };
 }
