@@ -56,6 +56,8 @@ function start(): void {
   async function stop(why: string): Promise<void> {
     // Ctrl-C can arrive twice: from the terminal and from the package manager.
     if (stopping.signal.aborted) return;
+    // In a pipe, Ctrl-C also stops the log's reader. A failed write must not crash the shutdown.
+    process.stdout.on("error", () => {});
     log("stopping", { why });
     cron.stop();
     stopping.abort(new Error(`${replica} shuts down`));

@@ -67,6 +67,10 @@ export class Replica {
     return this.#events.filter((logged) => logged === event).length;
   }
 
+  async closeLog(): Promise<void> {
+    await once(this.#child.stdout.destroy(), "close");
+  }
+
   /** Sends a signal and gives the exit code; null where the signal ended the process. */
   async end(signal: NodeJS.Signals): Promise<unknown> {
     this.#child.kill(signal);

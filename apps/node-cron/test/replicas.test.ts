@@ -47,6 +47,9 @@ const findRunner = ({ replica }: Call): Replica => replicas.find(({ name }) => n
 
 const lockKey = ({ tick }: Call): string => `lock:cron:job/${tick}`;
 
+const listLocks = async () =>
+  (await Promise.all(pool.servers.map((server) => server.command("KEYS", "lock:*")))).flat();
+
 /** How many servers keep the lock of a tick for more than `ms`. A majority of three is enough. */
 async function countKept(call: Call, ms: number): Promise<number> {
   const left = pool.servers.map((server) => server.command("PTTL", lockKey(call)));
@@ -135,14 +138,21 @@ it.each([
     endpoint.hold(1);
     await startReplicas(["one"], 60_000, { mode, nodeOptions });
     const replica = findRunner(await called("a tick is under way", () => true));
-    const listLocks = async () =>
-      (await Promise.all(pool.servers.map((server) => server.command("KEYS", "lock:*")))).flat();
     expect(await listLocks()).not.toEqual([]);
     expect(await replica.end(first)).toBe(0);
     expect(replica.countEvents("stopping")).toBe(1);
     expect(await listLocks()).toEqual([]);
   },
 );
+
+it("a leader releases its lock if Ctrl-C also stops the program that reads its log", async () => {
+  endpoint.hold(1);
+  await startReplicas(["one"], 60_000, { mode: "leader" });
+  const replica = findRunner(await called("a tick is under way", () => true));
+  await replica.closeLog();
+  expect(await replica.end("SIGINT")).toBe(0);
+  expect(await listLocks()).toEqual([]);
+});
 
 it("no tick runs twice, even if the replicas' clocks differ by more than a run takes", async () => {
   await startReplicas(["ahead", "right", "behind"], 10_000, { skewsMs: [1_200, 0, -1_200] });
