@@ -37,6 +37,14 @@ it("a lease that expired during a Worker's computation looks held even after a t
   expect(outcome).toHaveProperty("result", true);
 });
 
+it("a Worker's late clock makes a new lease shorter, and remainingMs does not count a computation", async () => {
+  const options = { ttlMs: 60_000, nodeTimeoutMs: 10_000 };
+  expect(await runScenario("before and after acquire", 1_000, options)).toHaveProperty("result", {
+    lastsMs: expect.toSatisfy((ms: number) => ms > 0 && ms < options.ttlMs - 1_000),
+    elapsedMs: 0,
+  });
+});
+
 it.each(["before tryUsing", "before extend"])(
   "with the default timeout, a Worker's long computation %s fails the call although Redis is healthy",
   async (scenario) => {

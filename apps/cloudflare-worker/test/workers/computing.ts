@@ -1,7 +1,7 @@
 import { Redis } from "@upstash/redis/cloudflare";
 import { once, Redlock, type RedlockError, type RedlockOptions } from "redlatch";
 import { upstashNode } from "redlatch/upstash";
-import { compute, freezeClocks } from "./frozen-clocks.ts";
+import { compute, freezeClocks, realNow } from "./frozen-clocks.ts";
 
 interface Bindings {
   readonly DATABASE: { readonly url: string; readonly token: string };
@@ -12,8 +12,8 @@ interface Bindings {
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
-/** Where the computation takes place. Each scenario resolves with true if its lock seemed to work. */
-const SCENARIOS: Record<string, (redlock: Redlock, ms: number) => Promise<boolean>> = {
+/** Where the computation takes place. A result of true means that the lock seemed to work. */
+const SCENARIOS: Record<string, (redlock: Redlock, ms: number) => Promise<unknown>> = {
   "before tryUsing": async (redlock, ms) => {
     compute(ms);
     return (await redlock.tryUsing("report", () => {})).ran;
@@ -21,6 +21,14 @@ const SCENARIOS: Record<string, (redlock: Redlock, ms: number) => Promise<boolea
   "before using": (redlock, ms) => {
     compute(ms);
     return redlock.using("report", () => true);
+  },
+  "before and after acquire": async (redlock, ms) => {
+    compute(ms);
+    const askedMs = realNow();
+    const lease = await redlock.acquire("report");
+    const remainingMs = lease.remainingMs();
+    compute(ms);
+    return { lastsMs: lease.deadline - askedMs, elapsedMs: remainingMs - lease.remainingMs() };
   },
   "before extend": (redlock, ms) =>
     redlock.using("report", async (lease) => {

@@ -10,7 +10,7 @@ interface Timer {
   readonly callback: () => void;
 }
 
-const realNow = Date.now.bind(Date);
+export const realNow = Date.now.bind(Date);
 const realFetch = fetch;
 const realSetTimeout = setTimeout;
 const realClearTimeout = clearTimeout;
