@@ -24,6 +24,8 @@ if (process.argv[1] && import.meta.url === pathToFileURL(resolve(process.argv[1]
   let [passed, failed] = [0, 0];
   for (const [tier, exitCode] of process.argv.slice(2).map((run) => run.split("="))) {
     const report = readReport(tier);
+    // Vitest's details can be so long that the end of a log shows only the last failures.
+    for (const name of report.failed) console.log(`✗ ${name}`);
     passed += report.passed.length;
     // A run can fail although no test did, for example in the build.
     failed += Math.max(report.failed.length, exitCode === "0" ? 0 : 1);
