@@ -1,6 +1,5 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
-import { useDeployment } from "./deployment.ts";
+import { NODE_TIMEOUT_MS, useDeployment } from "./deployment.ts";
 import { bothOrders, withNewest } from "./releases.ts";
 
 const { start, servers, untilSubscribed } = useDeployment();
@@ -20,6 +19,14 @@ const readRecord = async (index: number) => servers()[index]!.command("GET", REC
 /** A call ends when a majority has answered, so the last server may get the record later. */
 async function untilAllHave(record: RegExp): Promise<void> {
   for (const index of servers().keys()) await expect.poll(() => readRecord(index)).toMatch(record);
+}
+
+/** Shortens the record's TTL on each server, as if that much time had passed. */
+async function ageRecords(elapsedMs: number): Promise<void> {
+  for (const server of servers()) {
+    const ttlMs = Number(await server.command("PTTL", RECORD_KEY));
+    await server.command("PEXPIRE", RECORD_KEY, String(ttlMs - elapsedMs));
+  }
 }
 
 describe.each(bothOrders(withNewest("added-once")))("first %s, then %s", (first, second) => {
@@ -64,7 +71,8 @@ describe.each(bothOrders(withNewest("added-once")))("first %s, then %s", (first,
     await untilAllHave(TOMBSTONE);
     await runner.ask("once", "token", { keepMs: 10 }, "old");
     await untilAllHave(RESULT);
-    await sleep(200);
+    // A reader cannot know how long a reply took, so it may still accept a result that has only just expired.
+    await ageRecords(NODE_TIMEOUT_MS);
     expect(await servers()[0]!.command("PTTL", RECORD_KEY)).toBeGreaterThan(KEEP.keepMs);
     expect(await reader.ask("once", "token", KEEP, "new")).toEqual({ ran: true, value: "new" });
   });
