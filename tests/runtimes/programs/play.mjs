@@ -7,6 +7,14 @@ const AT_ONCE = 6;
 const ALONE = /^(many cycles|no update of|a semaphore never has|a waiter gets in soon)/;
 
 /**
+ * These scenarios send many commands, and each reply may take a quarter of the TTL. They never wait for a lease to
+ * expire, so a long TTL costs no time. Do not raise it further: "many cycles" waits half of it for its keys to be
+ * deleted, and those expire by themselves after 10 s.
+ */
+const MANY_COMMANDS = /^(many cycles|no update of|a semaphore never has)/;
+const LONG_TTL_MS = 12_000;
+
+/**
  * Runs all cases on the first node, and the scenarios on all nodes, some of them at the same time.
  *
  * With `casesOnly` it runs neither scenarios nor the cases for silent servers. This is for a cluster, of which only a
@@ -39,7 +47,10 @@ export async function play(connect, { servers, context, casesOnly }) {
     await note(one, () => one.run(node, { silence }));
   }
   const scenarios = casesOnly ? [] : lockScenarios;
-  const runScenario = (one) => note(one, () => one.run(nodes, context));
+  const runScenario = (one) => {
+    const ttlMs = MANY_COMMANDS.test(one.name) ? LONG_TTL_MS : context.ttlMs;
+    return note(one, () => one.run(nodes, { ...context, ttlMs }));
+  };
   const alone = scenarios.filter(({ name }) => ALONE.test(name));
   const others = scenarios.filter((one) => !alone.includes(one));
   const inLine = async () => {

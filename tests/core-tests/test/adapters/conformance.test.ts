@@ -32,6 +32,10 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([pool?.stop(), cluster?.stop()]));
 
+/** A busy machine can exceed the core's default timeout. The cases that wait for a timeout set their own. */
+const withLongTimeout = (node: RedisNode): RedisNode =>
+  Object.assign(node, { timeoutMs: node.timeoutMs ?? 10_000 });
+
 /** Opens a client of each kind for the tests of a suite, each on another server. Returns the list of their nodes. */
 function connectBeforeAll(kinds: readonly ClientKind[]): RedisNode[] {
   const nodes: RedisNode[] = [];
@@ -39,7 +43,7 @@ function connectBeforeAll(kinds: readonly ClientKind[]): RedisNode[] {
     const clients = kinds.map(({ open, topology }, index) =>
       open(directly((topology === "cluster" ? cluster : pool).servers[index]!)),
     );
-    nodes.push(...clients.map(({ createNode }) => createNode()));
+    nodes.push(...clients.map(({ createNode }) => withLongTimeout(createNode())));
     await Promise.all(clients.map(({ ready }) => ready));
     return () => Promise.all(clients.map(({ close }) => close()));
   });

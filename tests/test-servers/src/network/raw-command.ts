@@ -1,12 +1,15 @@
 import { createConnection } from "node:net";
 import { encode, type Parsed, parse, type Reply, ReplyError } from "./resp.ts";
 
+/** On a busy machine, even a healthy server can take seconds to answer. */
+const DEFAULT_TIMEOUT_MS = 10_000;
+
 export interface RawCommand {
   readonly host: string;
   readonly port: number;
   readonly password?: string | undefined;
   readonly args: readonly string[];
-  readonly timeoutMs: number;
+  readonly timeoutMs?: number;
 }
 
 /**
@@ -15,7 +18,7 @@ export interface RawCommand {
  * @throws ReplyError if the server answers with an error. Error if it does not answer in time.
  */
 export function rawCommand(command: RawCommand): Promise<Reply> {
-  const { host, port, password, args, timeoutMs } = command;
+  const { host, port, password, args, timeoutMs = DEFAULT_TIMEOUT_MS } = command;
   const requests = password === undefined ? [args] : [["AUTH", password], args];
   return new Promise((resolve, reject) => {
     const socket = createConnection({ host, port, noDelay: true });

@@ -16,14 +16,13 @@ import {
 
 const ATTEMPTS = 5;
 const READY_WITHIN_MS = 15_000;
-const COMMAND_TIMEOUT_MS = 2_000;
 
 /** A program with a configuration file that speaks the protocol of Redis, such as a Sentinel or a proxy. */
 export interface Companion extends AsyncDisposable {
   readonly host: "127.0.0.1";
   readonly port: number;
   readonly url: string;
-  /** Sends one command over a new connection. Rejects with the server's error, or after 2 seconds. */
+  /** Sends one command over a new connection. Rejects with the server's error, or after 10 seconds. */
   command(...args: [name: string, ...args: string[]]): Promise<Reply>;
   /** Suspends the program. Connections stay open, and nothing answers. */
   hang(): void;
@@ -68,8 +67,7 @@ async function start({ program, configuration, args }: CompanionProgram): Promis
   });
   watchProcess(pid);
   child.unref();
-  const command: Companion["command"] = (...args) =>
-    rawCommand({ host, port, args, timeoutMs: COMMAND_TIMEOUT_MS });
+  const command: Companion["command"] = (...args) => rawCommand({ host, port, args });
   const stop = async () => {
     child.ref();
     child.kill("SIGKILL");

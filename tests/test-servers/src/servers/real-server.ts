@@ -18,7 +18,6 @@ import {
 } from "./persistence.ts";
 
 const PORT_ATTEMPTS = 5;
-const COMMAND_TIMEOUT_MS = 2_000;
 
 export interface ServerOptions {
   /** @defaultValue "none" */
@@ -144,12 +143,12 @@ export class RealServer implements AsyncDisposable {
   /**
    * Sends one command over a new connection.
    *
-   * @throws ReplyError if the server answers with an error. Error after 2 seconds without an answer.
+   * @throws ReplyError if the server answers with an error. Error after 10 seconds without an answer.
    */
   async command(...args: [name: string, ...args: string[]]): Promise<Reply> {
     const { host, port } = this;
     const { password } = this.#options;
-    return rawCommand({ host, port, password, args, timeoutMs: COMMAND_TIMEOUT_MS });
+    return rawCommand({ host, port, password, args });
   }
 
   /** Ends the server and removes its data. May be called twice. */

@@ -131,7 +131,10 @@ export const SETUPS: Record<string, Setup> = {
     refusesWeights: hasSpreadPermits,
   },
   "Cluster with the keyPrefix of ioredis": {
-    start: () => cluster(async (url) => toClient(new Cluster([url], { keyPrefix: "app:" }))),
+    start: () =>
+      cluster(async (url) =>
+        toClient(new Cluster([url], { keyPrefix: "app:", slotsRefreshTimeout: 20_000 })),
+      ),
     names: BRACES,
     hasNoLine: hasSpreadPermits,
     refusesWeights: hasSpreadPermits,
