@@ -69,7 +69,6 @@ const byMajority = (stored: string[]) =>
 
 it.concurrent.for(SEEDS)(
   "with seed %i, the replacements have the results of the originals",
-  { timeout: 110_000 },
   async (seed, { expect, onTestFinished }) => {
     const chance = new Chance(seed);
     await using pool = await startServers(seed % 2 ? 1 : 3);

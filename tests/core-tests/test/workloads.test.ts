@@ -9,9 +9,6 @@ const inTool = (file: string) =>
 
 const recorded = parseTable(readFileSync(inTool("workload-table.md"), "utf8"));
 
-/** The workloads can take minutes while they share the cores with other busy files. */
-const LIMIT_MS = 600_000;
-
 /** Runs `pnpm workloads`. */
 const runWorkloads = (...args: string[]) =>
   new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
@@ -20,15 +17,11 @@ const runWorkloads = (...args: string[]) =>
     );
   });
 
-it(
-  "no workload costs more than a fifth above its recorded figures",
-  async () => {
-    const { code, stdout, stderr } = await runWorkloads();
-    expect(code, stderr).toBe(0);
-    expect([...parseTable(stdout).keys()]).toEqual([...recorded.keys()]);
-  },
-  LIMIT_MS,
-);
+it("no workload costs more than a fifth above its recorded figures", async () => {
+  const { code, stdout, stderr } = await runWorkloads();
+  expect(code, stderr).toBe(0);
+  expect([...parseTable(stdout).keys()]).toEqual([...recorded.keys()]);
+});
 
 it.each(["commands", "bytes", "messages", "p99 wait", "timeouts"] as const)(
   "a workload is worse if its %s have grown by more than a fifth",

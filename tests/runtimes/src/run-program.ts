@@ -19,7 +19,8 @@ export interface Said {
   readonly results: readonly Result[];
 }
 
-const WITHIN_MS = 120_000;
+/** Kills a hung program before its test times out, so that the error shows the program's output. */
+const WITHIN_MS = 480_000;
 
 /** Starts a program in the test project. */
 export function startProgram(

@@ -16,7 +16,6 @@ import { it, type TestContext } from "vitest";
 // closed its clients. One process has a client of each driver.
 
 const POLLING = { timeoutMs: 30_000, intervalMs: 50 };
-const TEST_MS = 120_000;
 const DRIVERS = ["ioredis 6", "ioredis 5", "node-redis 6", "node-redis 5"];
 
 interface Clients {
@@ -101,7 +100,6 @@ const SENTINEL_EVENTS: Record<string, SentinelEvent> = {
 
 it.concurrent.for(Object.entries(SENTINEL_EVENTS))(
   "locks work, and the process ends, if %s",
-  { timeout: TEST_MS },
   async ([, { listedCount, happen }], test) => {
     await using watched = await startSentinel({ sentinelCount: 3 });
     const event = async () => {
@@ -166,7 +164,6 @@ const CLUSTER_EVENTS: Record<string, ClusterEvent> = {
 
 it.concurrent.for(Object.entries(CLUSTER_EVENTS))(
   "locks work, and the process ends, if %s",
-  { timeout: TEST_MS },
   async ([, { chooseListed, happen, withoutDriver, picksLastNode }], test) => {
     const args = ["--cluster-node-timeout", "60000"];
     await using cluster = await startCluster(3, { args });

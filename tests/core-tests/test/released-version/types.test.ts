@@ -55,7 +55,6 @@ function exportedNames(statement: ts.Statement): { text: string; isType: boolean
 
 it.each(RELEASES)(
   "the examples in the manual of %s compile, and all its exports still exist",
-  { timeout: 300_000 },
   (release) => {
     const checkout = builds.checkout(release);
     const files = readdirSync(checkout, { recursive: true, encoding: "utf8" });

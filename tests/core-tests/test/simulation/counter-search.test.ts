@@ -4,9 +4,6 @@ import { TERM_MS } from "./counter-world.ts";
 
 const SEEDS = Array.from({ length: 150 }, (_, index) => index + 1);
 
-/** All seeds take a quarter of a minute on a busy machine. */
-const SEARCHING = { timeout: 240_000 };
-
 async function expectOneLeader(rules: Rules, emptyMs: number): Promise<void> {
   let leaders = 0;
   for (const seed of SEEDS) {
@@ -31,23 +28,15 @@ async function find(changed: Partial<Rules>, isFault: (course: Course) => boolea
   return undefined;
 }
 
-it(
-  "at most one process leads under all faults, through failovers to any earlier state, and soon one does",
-  SEARCHING,
-  async () => {
-    // What is left of a term, the office delay and the time until somebody asks.
-    await expectOneLeader(RULES, 2 * TERM_MS + 2 * PERIOD_MS);
-  },
-);
+it("at most one process leads under all faults, through failovers to any earlier state, and soon one does", async () => {
+  // What is left of a term, the office delay and the time until somebody asks.
+  await expectOneLeader(RULES, 2 * TERM_MS + 2 * PERIOD_MS);
+});
 
-it(
-  "at most one process leads under all faults on a single Redis, where nobody has to wait to take office",
-  SEARCHING,
-  async () => {
-    const rules = { ...RULES, hasReplica: false, options: { officeDelayMs: 0 } };
-    await expectOneLeader(rules, TERM_MS + 2 * PERIOD_MS);
-  },
-);
+it("at most one process leads under all faults on a single Redis, where nobody has to wait to take office", async () => {
+  const rules = { ...RULES, hasReplica: false, options: { officeDelayMs: 0 } };
+  await expectOneLeader(rules, TERM_MS + 2 * PERIOD_MS);
+});
 
 describe("two leaders after a failover", () => {
   const without = (lua: string, rule: string, instead = ""): string => {

@@ -10,7 +10,6 @@ it.each([
   ["read-write lock", [0, 7]],
 ] as const)(
   "the simulated kind %j keeps its promises under all faults, seeds %j",
-  { timeout: 240_000 },
   async (kind, seeds) => {
     for (const seed of seeds) {
       const result = await simulateSharedLocks({ seed, kind });

@@ -70,7 +70,6 @@ it.each(["clients that poll", "the busy process"])(
     await setup.clock.advance(50);
     expect(got).toBe(30);
   },
-  60_000,
 );
 
 it("a busy process without competitors loses little time to clients that might poll", async () => {
@@ -78,4 +77,4 @@ it("a busy process without competitors loses little time to clients that might p
   const sections = await setup.run(keepBusy(setup, 10_000), 300_000);
   await setup.clock.advance(50);
   expect(sections).toBeGreaterThan((0.9 * 10_000) / SECTION_MS);
-}, 60_000);
+});
