@@ -128,9 +128,8 @@ it("run kills a command that ignores SIGTERM before anybody else can have the lo
   });
   const pid = Number(await hears(/pid (\d+)/));
   await Promise.all(proxies.map((proxy) => proxy.refuse()));
-  const lease = await locks.redlock.acquire("job", { waitMs: 30_000 });
-  expect(processState(pid)).toBe("gone");
-  await lease.release();
+  const state = await locks.redlock.using("job", { waitMs: 30_000 }, () => processState(pid));
+  expect(state).toBe("gone");
   expect(await closed).toEqual([70, null]);
   expect(said.stderr).toContain(
     'error: the lock on "job" could not be extended in time: stopped the command. The last extension failed: no quorum for "job"',
