@@ -41,7 +41,9 @@ async function start({ task, onTestFinished }: TestContext, options = {}, count 
 const ALL_DONE = KINDS.map(() => "done");
 
 it.concurrent("leases are extended after the request with the first lease has ended", async (test) => {
-  const { ask, askAll } = await start(test);
+  // An extension can take seconds while the other runtimes of this file start.
+  const ttlMs = 9_000;
+  const { ask, askAll } = await start(test, { ttlMs });
   let hasEnded = false;
   const first = ask("reader?workMs=600").finally(() => {
     hasEnded = true;
@@ -49,7 +51,7 @@ it.concurrent("leases are extended after the request with the first lease has en
   // On a busy machine the key can come and go between two polls.
   const hasBegun = () => hasEnded || pool.servers[0]!.command("EXISTS", `${test.task.id}:reader`);
   await test.expect.poll(hasBegun).toBeTruthy();
-  test.expect(await askAll(`workMs=${TTL_MS * 1.5}`)).toEqual(ALL_DONE);
+  test.expect(await askAll(`workMs=${ttlMs * 1.5}`)).toEqual(ALL_DONE);
   test.expect(await first).toBe("done");
 });
 

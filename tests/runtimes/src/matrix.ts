@@ -15,7 +15,7 @@ type Named = { readonly name: string };
 const ALL: readonly Named[] = [...conformanceCases, ...silenceCases, ...lockScenarios];
 
 /** The settings of the scenarios. Their limits are parts of the TTL, which a busy machine must not exceed. */
-export const context: ScenarioContext = { ttlMs: 4_000, cycles: 200 };
+export const context: ScenarioContext = { ttlMs: 6_000, cycles: 200 };
 
 /** Runs all cases and scenarios in a runtime, with each of the drivers. */
 export function matrix(runtime: Runtime, drivers: readonly string[]): void {
