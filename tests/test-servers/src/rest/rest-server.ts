@@ -135,7 +135,8 @@ class FaultyRestServer implements RestServer {
   }
 
   async listen(): Promise<void> {
-    this.#listener.listen(0, this.host);
+    // A conformance case opens 1,000 connections at once. Those beyond the backlog would be retried only after seconds.
+    this.#listener.listen({ port: 0, host: this.host, backlog: 2_048 });
     await once(this.#listener, "listening");
     this.#port = (this.#listener.address() as AddressInfo).port;
   }
