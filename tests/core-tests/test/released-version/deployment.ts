@@ -9,7 +9,6 @@ import { type Participant, startParticipant } from "./start-participant.ts";
 
 /** Long enough for a busy machine: no lease of these tests expires. */
 export const TTL_MS = 30_000;
-export const NODE_TIMEOUT_MS = TTL_MS / 3;
 
 /** With these options, only a wake-up ends a wait early. */
 export const NO_POLLING: RedlockOptions = { retryDelayMs: TTL_MS, waitMs: 2 * TTL_MS };
@@ -41,7 +40,7 @@ export function useDeployment(): Deployment {
   function start(version: Version, options: RedlockOptions = {}, setup: Partial<Setup> = {}) {
     const participant = startParticipant<LockCommands>(builds.program(version, "participant"), {
       urls: urls(),
-      options: { ttlMs: TTL_MS, nodeTimeoutMs: NODE_TIMEOUT_MS, waitMs: TTL_MS / 2, ...options },
+      options: { ttlMs: TTL_MS, nodeTimeoutMs: TTL_MS / 3, waitMs: TTL_MS / 2, ...options },
       ...setup,
     });
     onTestFinished(participant.end);

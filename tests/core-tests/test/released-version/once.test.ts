@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { NODE_TIMEOUT_MS, useDeployment } from "./deployment.ts";
+import { useDeployment } from "./deployment.ts";
 import { bothOrders, withNewest } from "./releases.ts";
 
 const { start, servers, untilSubscribed } = useDeployment();
@@ -71,8 +71,8 @@ describe.each(bothOrders(withNewest("added-once")))("first %s, then %s", (first,
     await untilAllHave(TOMBSTONE);
     await runner.ask("once", "token", { keepMs: 10 }, "old");
     await untilAllHave(RESULT);
-    // A reader cannot know how long a reply took, so it may still accept a result that has only just expired.
-    await ageRecords(NODE_TIMEOUT_MS);
+    // A slow reply makes a result look younger. This allows for that, but stays below a record's usual tail of 5 s.
+    await ageRecords(3_000);
     expect(await servers()[0]!.command("PTTL", RECORD_KEY)).toBeGreaterThan(KEEP.keepMs);
     expect(await reader.ask("once", "token", KEEP, "new")).toEqual({ ran: true, value: "new" });
   });
