@@ -12,7 +12,6 @@ import {
   startServers,
   tcpProxy,
 } from "../src/index.ts";
-import { rawCommand } from "../src/network/raw-command.ts";
 import { launchLocalProcess } from "../src/programs/local-process.ts";
 import { chooseLaunch, startAll } from "../src/servers/start-servers.ts";
 
@@ -77,9 +76,9 @@ it("servers lose their keys on flush", async () => {
 it("a hung server answers nothing while another one does, and executes late what it was sent", async () => {
   const [hung, healthy] = await start(2);
   await hung!.hang();
-  const { host, port } = hung!;
-  const reply = rawCommand({ host, port, args: ["SET", "late", "1"], timeoutMs: 2_000 });
-  await expect(reply).rejects.toThrow(`no reply to SET from 127.0.0.1:${port} within 2000 ms`);
+  await expect(hung!.command("SET", "late", "1")).rejects.toThrow(
+    `no reply to SET from 127.0.0.1:${hung!.port} within 10000 ms`,
+  );
   expect(await healthy!.command("PING")).toBe("PONG");
   expect(hung!.alive).toBe(true);
   await hung!.resume();

@@ -2,14 +2,13 @@ import { createConnection } from "node:net";
 import { encode, type Parsed, parse, type Reply, ReplyError } from "./resp.ts";
 
 /** On a busy machine, even a healthy server can take seconds to answer. */
-const DEFAULT_TIMEOUT_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 
 export interface RawCommand {
   readonly host: string;
   readonly port: number;
   readonly password?: string | undefined;
   readonly args: readonly string[];
-  readonly timeoutMs?: number;
 }
 
 /**
@@ -18,7 +17,7 @@ export interface RawCommand {
  * @throws ReplyError if the server answers with an error. Error if it does not answer in time.
  */
 export function rawCommand(command: RawCommand): Promise<Reply> {
-  const { host, port, password, args, timeoutMs = DEFAULT_TIMEOUT_MS } = command;
+  const { host, port, password, args } = command;
   const requests = password === undefined ? [args] : [["AUTH", password], args];
   return new Promise((resolve, reject) => {
     const socket = createConnection({ host, port, noDelay: true });
@@ -28,11 +27,11 @@ export function rawCommand(command: RawCommand): Promise<Reply> {
       settle();
     };
     const giveUp = () => {
-      const fact = `no reply to ${args[0]} from ${host}:${port} within ${timeoutMs} ms`;
+      const fact = `no reply to ${args[0]} from ${host}:${port} within ${TIMEOUT_MS} ms`;
       finish(() => reject(new Error(fact)));
     };
     // If this process was paused, timers run first. One more turn lets it read the reply that has arrived meanwhile.
-    const timer = setTimeout(() => setImmediate(giveUp), timeoutMs);
+    const timer = setTimeout(() => setImmediate(giveUp), TIMEOUT_MS);
     let received: Buffer = Buffer.alloc(0);
     socket.on("data", (chunk) => {
       received = Buffer.concat([received, chunk]);
