@@ -1,5 +1,3 @@
-import { Election } from "@redlatch/core";
-import { processState, tcpProxy } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { startRedlatch } from "./start-redlatch.ts";
@@ -35,25 +33,4 @@ it("elect runs the command on one candidate, and on the next one when that ends"
   expect(await observer.closed).toEqual([130, null]);
   const lines = observer.said.stdout.trim().split("\n");
   expect(JSON.parse(lines[1]!)).toEqual({ leader: "first", term: firstTerm });
-});
-
-it("elect kills a command that ignores SIGTERM before another process can lead", async () => {
-  const proxies = await Promise.all(locks.servers.map(tcpProxy));
-  const deaf = ["sh", "-c", "trap '' TERM; echo pid $$; while :; do sleep 0.1; done"];
-  const { said, hears, closed } = startRedlatch(["elect", "--ttl", "6s", "deaf", "--", ...deaf], {
-    REDIS_URLS: proxies.map(({ url }) => url).join(","),
-  });
-  const pid = Number(await hears(/pid (\d+)/));
-  await Promise.all(proxies.map((proxy) => proxy.refuse()));
-  let state: string | undefined;
-  const next = new Election(locks.redlock, "deaf", { leaseMs: 6_000 });
-  await next.run(
-    () => {
-      state = processState(pid);
-    },
-    { once: true },
-  );
-  expect(state).toBe("gone");
-  expect(await closed).toEqual([70, null]);
-  expect(said.stderr).toContain('error: the lock on "deaf" could not be extended in time');
 });

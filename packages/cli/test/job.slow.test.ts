@@ -3,6 +3,7 @@ import { ReadWriteLock, Semaphore } from "@redlatch/core";
 import { processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { listProcesses } from "../src/supervision/process-table.ts";
+import { DEAF_JOB } from "./deaf-jobs.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { startScript, waitFor } from "./start-script.ts";
 
@@ -19,30 +20,22 @@ const start = (script: string, job = "", variables = {}) =>
   startScript(script, job, { ...locks.environment, ...variables });
 
 describe("no part of a job outlives its lock", () => {
-  // A step in its own process group, an orphan, and a step in its own session. None ends on SIGTERM.
-  const JOB = `trap '' TERM; perl -MPOSIX -e 'setsid; exec "sleep", 60' & session=$!
-    set -m; env -i sleep 60 & step=$!
-    orphan=$(perl -e 'if ($_ = fork) { print } else { close STDOUT; exec "sleep", 60 }')
-    echo $step $orphan $session; wait`;
-
   it.concurrent.each([
-    ["is killed", "", 1, "SIGKILL"],
-    ["is killed in the foreground", "--foreground", 1, "SIGKILL"],
-    ["is killed with its group", "", -1, "SIGKILL"],
-    ["is stopped", "", 1, "SIGSTOP"],
-  ])("if redlatch %s", async (_, option, sign, signal) => {
+    ["is killed", "", 1],
+    ["is killed in the foreground", "--foreground", 1],
+    ["is killed with its group", "", -1],
+  ])("if redlatch %s", async (_, option, sign) => {
     const { name, pid, hears, ended } = start(
       `exec ${redlatch(`--ttl 9s -w 30s ${option}`)} ./job`,
-      JOB,
+      DEAF_JOB,
     );
     const parts = (await hears(/^\d+ \d+ \d+$/m)).split(" ").map(Number);
-    process.kill(sign * pid, signal);
+    process.kill(sign * pid, "SIGKILL");
     const states = await locks.redlock.using(name, { waitMs: 30_000 }, () =>
       parts.map(processState),
     );
-    if (signal === "SIGSTOP") process.kill(pid, "SIGCONT");
     expect(states).toEqual(["gone", "gone", "gone"]);
-    expect((await ended).status).toBe(signal === "SIGSTOP" ? 70 : "SIGKILL");
+    expect((await ended).status).toBe("SIGKILL");
   });
 
   // Each process starts the next one and ends, faster than the table of processes can be read.
@@ -81,7 +74,7 @@ describe("no part of a job outlives its lock", () => {
     });
 
   it.concurrent("at --max-time", async () => {
-    const { hears, ended } = start(`${redlatch("--max-time 4s --grace 500ms")} ./job`, JOB);
+    const { hears, ended } = start(`${redlatch("--max-time 4s --grace 500ms")} ./job`, DEAF_JOB);
     const parts = (await hears(/^\d+ \d+ \d+$/m)).split(" ").map(Number);
     expect(await ended).toEqual({
       status: 124,

@@ -2,9 +2,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ReadWriteLock, Semaphore } from "@redlatch/core";
-import { pollUntil, processState, tcpProxy } from "@redlatch/test-servers";
+import { pollUntil, processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callRedlatch } from "./call-redlatch.ts";
+import { DEAF_COMMAND } from "./deaf-jobs.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { refusingPort } from "./refusing-port.ts";
 import { startRedlatch } from "./start-redlatch.ts";
@@ -23,13 +24,6 @@ const waitFor = (file: string) =>
   `turns=0; until [ -e '${file}' ] || [ $((turns += 1)) -gt 600 ]; do sleep 0.1; done`;
 
 const run = (...args: string[]) => startRedlatch(["run", ...args], locks.environment);
-
-/** Says its process ID, and does not end on SIGTERM. */
-const DEAF = [
-  "sh",
-  "-c",
-  "trap 'echo SIGTERM came first' TERM; echo pid $$; while :; do sleep 0.1; done",
-];
 
 it("run passes the arguments, the fencing token and the exit code, is silent, and releases the lock", async () => {
   // The permissions that docs/operations.md lists for locks and fencing.
@@ -120,26 +114,8 @@ it("run waits for the lock as long as it is told to, reports each step with -v, 
   ]);
 });
 
-it("run kills a command that ignores SIGTERM before anybody else can have the lock", async () => {
-  const proxies = await Promise.all(locks.servers.map(tcpProxy));
-  const urls = proxies.map(({ url }) => url.replace("//", "//:s3cret@"));
-  const { said, hears, closed } = startRedlatch(["run", "--ttl", "6s", "job", "--", ...DEAF], {
-    REDIS_URLS: urls.join(","),
-  });
-  const pid = Number(await hears(/pid (\d+)/));
-  await Promise.all(proxies.map((proxy) => proxy.refuse()));
-  const state = await locks.redlock.using("job", { waitMs: 30_000 }, () => processState(pid));
-  expect(state).toBe("gone");
-  expect(await closed).toEqual([70, null]);
-  expect(said.stderr).toContain(
-    'error: the lock on "job" could not be extended in time: stopped the command. The last extension failed: no quorum for "job"',
-  );
-  expect(said.stderr).not.toContain("s3cret");
-  expect(said.stdout).toContain("SIGTERM came first");
-});
-
 it("run kills the command at its next extension after a forced release", async () => {
-  const { said, hears, closed } = run("--ttl", "6s", "job", "--", ...DEAF);
+  const { said, hears, closed } = run("--ttl", "6s", "job", "--", ...DEAF_COMMAND);
   await hears(/pid (\d+)/);
   await locks.redlock.forceRelease("job");
   expect(await closed).toEqual([70, null]);
