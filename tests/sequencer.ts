@@ -2,7 +2,10 @@ import { existsSync } from "node:fs";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** These files mostly wait, but for so long that they would run alone at the end if they started in their turn. */
-const FIRST = ["packages/redis-semaphore/test/scenarios.test.ts"];
+const FIRST = [
+  "packages/redis-semaphore/test/scenarios.test.ts",
+  "packages/cli/test/kill-before-expiry.slow.test.ts",
+];
 
 /** The files that keep a core busy for a long time, longest first. Most others wait for servers much of the time. */
 const BUSY = [

@@ -11,7 +11,8 @@ import { startScript } from "./start-script.ts";
  * TTL lets these tests pass on a machine that stalls for a second. The tests in `supervision` check the exact time.
  */
 const TTL_MS = 120_000;
-const WAIT_MS = 2 * TTL_MS;
+/** Shorter than the sleep of `DEAF_JOB`, whose processes must not exit by themselves. */
+const WAIT_MS = 240_000;
 
 let locks: LockServers;
 beforeAll(async () => {
@@ -32,7 +33,7 @@ async function startAndDisconnect(subcommand: "run" | "elect", name: string) {
   return { pid, said, closed };
 }
 
-it.concurrent("run kills a command that ignores SIGTERM before anybody else can have the lock", async () => {
+it.concurrent("run kills a command that ignores SIGTERM before another process can get the lock", async () => {
   const { pid, said, closed } = await startAndDisconnect("run", "job");
   const state = await locks.redlock.using("job", { waitMs: WAIT_MS }, () => processState(pid));
   expect(state).toBe("gone");
@@ -47,7 +48,8 @@ it.concurrent("run kills a command that ignores SIGTERM before anybody else can 
 it.concurrent("elect kills a command that ignores SIGTERM before another process can lead", async () => {
   const { pid, said, closed } = await startAndDisconnect("elect", "deaf");
   let state: string | undefined;
-  const next = new Election(locks.redlock, "deaf", { leaseMs: TTL_MS });
+  // With the default retry period, the candidate could arrive seconds after the expiry, and miss a late kill.
+  const next = new Election(locks.redlock, "deaf", { leaseMs: TTL_MS, retryPeriodMs: 500 });
   await next.run(
     () => {
       state = processState(pid);
