@@ -121,7 +121,9 @@ export interface NodeExtras
 }
 
 /**
- * Makes a node of any Redis client.
+ * Makes a node of any Redis client that matches replies to concurrent commands, passes on an error reply without
+ * retrying, and keeps working afterwards. Some clients do not, so run `conformanceCases` on your node. For a client
+ * with a socket, prefer `supervisedNode`, which also replaces lost connections.
  *
  * @param name - Appears in votes, events and errors. Must be unique among the nodes of a Redlock, and must not
  *   contain a password.

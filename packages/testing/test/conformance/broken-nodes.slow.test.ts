@@ -271,6 +271,16 @@ const BROKEN: readonly (Driver & { readonly caughtBy: string })[] = [
     caughtBy: "where a command is refused",
   },
   {
+    ...driver("that rejects every command after an error reply", (send) => {
+      let previous: Promise<unknown> = Promise.resolve();
+      return (command, options) => {
+        previous = previous.then(() => send(command, options));
+        return previous;
+      };
+    }),
+    caughtBy: "where a command is refused",
+  },
+  {
     ...failing("that keeps Redis' words for itself", (error) =>
       /NOSCRIPT/.test(error.message) ? error : new Error("command failed"),
     ),
@@ -352,6 +362,17 @@ const BROKEN: readonly (Driver & { readonly caughtBy: string })[] = [
             waiting = [];
           });
         });
+      };
+    }),
+    caughtBy: "each of 1,000 commands",
+  },
+  {
+    ...driver("that gives concurrent commands the same reply", (send) => {
+      let latest: unknown;
+      return async (command, options) => {
+        latest = await send(command, options);
+        await new Promise((resolve) => setTimeout(resolve));
+        return latest;
       };
     }),
     caughtBy: "each of 1,000 commands",
