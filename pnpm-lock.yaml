@@ -793,6 +793,9 @@ importers:
 
   tests/runtimes:
     devDependencies:
+      '@opentelemetry/api':
+        specifier: 1.9.1
+        version: 1.9.1
       '@redlatch/bun':
         specifier: workspace:^
         version: link:../../packages/bun

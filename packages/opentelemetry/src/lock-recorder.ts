@@ -143,7 +143,8 @@ export class LockRecorder {
     this.#waiting.end(resources);
     const attributes = this.#describe(resources);
     this.#acquireDuration?.record(waitedMs / 1_000, { ...attributes, outcome });
-    const endMs = performance.now();
+    // Some tracers, such as Deno's, take a reading of `performance.now()` for a time since the epoch.
+    const endMs = Date.now();
     const span = trace.getTracer(SCOPE, VERSION).startSpan("redlatch.acquire", {
       startTime: endMs - waitedMs,
       attributes: {

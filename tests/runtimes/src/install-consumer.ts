@@ -75,7 +75,7 @@ const QUIET = ["--output-logs=errors-only", "--no-update-notifier"];
 
 /** Packages that users install in addition to ours. */
 const DRIVERS = ["@types/bun", "@upstash/redis", "@valkey/valkey-glide", "ioredis", "redis"];
-const FRAMEWORKS = ["express", "fastify"];
+const FRAMEWORKS = ["@opentelemetry/api", "express", "fastify"];
 
 /** Lists the scoped packages that are tested: the dependencies of this package. */
 function listScopedPackages(): Manifest[] {

@@ -24,7 +24,7 @@ const WITHIN_MS = 480_000;
 
 /** Starts a program in the test project. */
 export function startProgram(
-  { program, args }: Runtime,
+  { program, args, env: variables }: Runtime,
   ...more: readonly string[]
 ): ChildProcessWithoutNullStreams {
   const env = {
@@ -32,6 +32,7 @@ export function startProgram(
     NO_COLOR: "1",
     DENO_NO_UPDATE_CHECK: "1",
     DENO_DIR: join(consumer, ".deno"),
+    ...variables,
   };
   const options = { cwd: consumer, env, timeout: WITHIN_MS, killSignal: "SIGKILL" } as const;
   return spawn(program, [...args, ...more], options);

@@ -8,6 +8,8 @@ export interface Runtime {
   /** The path of its program. Reading it throws if the program is missing. */
   readonly program: string;
   readonly args: readonly string[];
+  /** Additional environment variables. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 const require = createRequire(import.meta.url);
