@@ -54,6 +54,9 @@ async function end(
 const setTimeLimit = (code: string, ms: number): string =>
   code.replace("sleep(10_000)", `(console.log("stopping"), sleep(${ms}))`);
 
+/** Keeps a job of the BullMQ recipe waiting for its lock, so that a signal finds it there even on a busy machine. */
+const waitLonger = (code: string): string => code.replace("waitMs: 1_000", "waitMs: 50_000");
+
 /** Starts the Express recipe with the routes of `shutdown-routes.mjs`. */
 async function startExpressWithRoutes(timeLimitMs: number) {
   const addRoutes = 'import { addRoutes } from "./shutdown-routes.mjs"; addRoutes(app, redlock);';
@@ -193,12 +196,14 @@ it("the Express recipe ends after its time limit although a request never ends, 
 
 it.each([
   ["finishes a job that gets its lock in time", 60_000, true],
-  ["ends after its time limit although a job still waits", 100, false],
+  ["ends after its time limit, and returns a job that still waits to the queue", 100, false],
 ])("at SIGTERM the BullMQ recipe %s", async (_, timeLimitMs, isReleased) => {
   const queue = new Queue("invoices", { connection: { url } });
   onTestFinished(() => queue.close());
   const lease = await other.acquire("customer:cy");
-  const edit = (code: string) => setTimeLimit(code, timeLimitMs);
+  const edit = (code: string) =>
+    // On a busy machine, BullMQ may need longer.
+    setTimeLimit(waitLonger(code), timeLimitMs).replace("sleep(1_000)", "sleep(30_000)");
   program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], {
     REDIS_URL: url,
   });
@@ -210,7 +215,8 @@ it.each([
   await lease.release();
   expect(await ended).toMatchObject({ code: 0 });
   expect(performance.now() - startMs).toBeLessThan(15_000);
-  expect(await job.isCompleted()).toBe(isReleased);
+  expect(await job.getState()).toBe(isReleased ? "completed" : "delayed");
+  await job.remove();
 });
 
 it("the BullMQ recipe marks a job as completed that finishes after the time limit", async () => {
@@ -267,7 +273,8 @@ describe.each([
   it("the BullMQ recipe shuts down once, and finishes its job", async () => {
     const queue = new Queue(id, { connection: { url } });
     onTestFinished(() => queue.close());
-    const edit = (code: string) => setTimeLimit(code, 60_000).replace('"invoices"', `"${id}"`);
+    const edit = (code: string) =>
+      setTimeLimit(waitLonger(code), 60_000).replace('"invoices"', `"${id}"`);
     const worker = await buildProgram(GUIDE, "bullmq-worker.ts", edit);
     program = spawnScript(worker, [], { REDIS_URL: url });
     const lease = await other.acquire(`customer:${id}`);
@@ -276,6 +283,23 @@ describe.each([
     expect(await job.getState()).toBe("completed");
   });
 });
+
+it.each(["bullmq-worker.ts", "express-server.ts"])(
+  "the recipe %s finishes its shutdown although Ctrl-C has stopped the reader of its log",
+  async (name) => {
+    const log =
+      'for (const line of "abc") await sleep(10, [console.log(line), console.error(line)]);';
+    const edit = (code: string) =>
+      `${code.replace("await redlock.close(", `${log} $&`)} console.log("ready");`;
+    const env = { REDIS_URL: url, PORT: String(await freePort()) };
+    program = spawnScript(await buildProgram(GUIDE, name, edit), [], env);
+    await once(program.stdout, "data");
+    program.stdout.destroy();
+    program.stderr.destroy();
+    program.kill("SIGINT");
+    expect(await once(program, "exit")).toEqual([0, null]);
+  },
+);
 
 it.each(["bullmq-worker.ts", "express-server.ts"])(
   "the recipe %s throws without REDIS_URL, instead of locking on its own machine",

@@ -42,8 +42,9 @@ export async function buildProgram(
   document: string,
   name: string,
   edit = (code: string): string => code,
+  outDir = join(folder, "programs"),
 ): Promise<URL> {
-  const outfile = join(folder, "programs", name.replace(/\.ts$/, ".mjs"));
+  const outfile = join(outDir, name.replace(/\.ts$/, ".mjs"));
   await build({
     stdin: {
       contents: edit(blockNamed(document, name)),
