@@ -74,6 +74,7 @@ it.each([
 it.each([
   "before tryUsing",
   "before using",
+  "before inspect",
   "before extend",
   "while an extension is due",
   "inside tryUsing",

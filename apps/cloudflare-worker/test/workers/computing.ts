@@ -22,6 +22,10 @@ const SCENARIOS: Record<string, (redlock: Redlock, ms: number) => Promise<unknow
     compute(ms);
     return redlock.using("report", () => true);
   },
+  "before inspect": async (redlock, ms) => {
+    compute(ms);
+    return (await redlock.inspect("report")).verdict === "free";
+  },
   "before and after acquire": async (redlock, ms) => {
     compute(ms);
     const askedMs = realNow();

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
@@ -103,3 +104,26 @@ it.each([
   expect(test.work).toHaveBeenCalledOnce();
   expect(errors).toHaveBeenLastCalledWith("message", expect.objectContaining(error));
 });
+
+it.each(["report-lambda.ts", "lambda.ts"])(
+  "with the advice for Managed Instances, hung work in %s loses its lock soon after the function's timeout",
+  async (name) => {
+    const page = readFileSync(new URL(`../../../../${LAMBDA}`, import.meta.url), "utf8");
+    const [, advice] = /`(maxHoldMs: .*?)`/.exec(page)!;
+    const { handler, test } = await load<{
+      handler(event: SQSEvent, context: Context): Promise<unknown>;
+    }>(LAMBDA, name, (code) =>
+      code
+        .replace("handler = async ()", "handler = async (event, context)")
+        .replace("ttlMs: 15_000, ", "")
+        .replace('onLost: "throw"', `$&, ttlMs: 3_000, ${advice}`),
+    );
+    const event = { Records: [{ messageId: "message", body: "invoice" }] } as SQSEvent;
+    const invoke = () => handler(event, { getRemainingTimeInMillis: () => 3_000 } as Context);
+    const hang = vi.fn(() => new Promise(() => {}));
+    test.work = hang;
+    // Until it is connected, the function gets no lock.
+    await expect.poll(() => Promise.race([invoke(), sleep(1_000)]).then(() => hang)).toBeCalled();
+    await expect.poll(() => server.command("KEYS", "lock:*")).toEqual([]);
+  },
+);
