@@ -57,7 +57,7 @@ function start(): void {
     // Ctrl-C can arrive twice: from the terminal and from the package manager.
     if (stopping.signal.aborted) return;
     // In a pipe, Ctrl-C also stops the log's reader. A failed write must not crash the shutdown.
-    process.stdout.on("error", () => {});
+    for (const output of [process.stdout, process.stderr]) output.on("error", () => {});
     log("stopping", { why });
     cron.stop();
     stopping.abort(new Error(`${replica} shuts down`));

@@ -68,7 +68,8 @@ export class Replica {
   }
 
   async closeLog(): Promise<void> {
-    await once(this.#child.stdout.destroy(), "close");
+    const { stdout, stderr } = this.#child;
+    await Promise.all([stdout, stderr].map((output) => once(output.destroy(), "close")));
   }
 
   /** Sends a signal and gives the exit code; null where the signal ended the process. */

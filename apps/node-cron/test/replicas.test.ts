@@ -147,7 +147,9 @@ it.each([
 
 it("a leader releases its lock if Ctrl-C also stops the program that reads its log", async () => {
   endpoint.hold(1);
-  await startReplicas(["one"], 60_000, { mode: "leader" });
+  const warn = 'process.on("SIGINT", () => process.stderr.write("a warning"))';
+  const nodeOptions = `--import=data:text/javascript,${encodeURIComponent(warn)}`;
+  await startReplicas(["one"], 60_000, { mode: "leader", nodeOptions });
   const replica = findRunner(await called("a tick is under way", () => true));
   await replica.closeLog();
   expect(await replica.end("SIGINT")).toBe(0);
