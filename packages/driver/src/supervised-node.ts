@@ -56,7 +56,7 @@ export interface SupervisedNode extends RedisNode {
 /**
  * Creates a node of a Redlock from a function that opens one connection with your Redis client.
  *
- * The client must match replies to concurrent commands, pass on an error reply without retrying, and keep working
+ * The client must match replies to concurrent commands, report an error reply without retrying, and keep working
  * afterwards. Some clients do not, so run `conformanceCases` on your node.
  *
  * The first command opens a connection. Redlatch replaces it if it is lost, stays silent or leads to an old primary, as

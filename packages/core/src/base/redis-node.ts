@@ -121,7 +121,7 @@ export interface NodeExtras
 }
 
 /**
- * Makes a node of any Redis client that matches replies to concurrent commands, passes on an error reply without
+ * Makes a node of any Redis client that matches replies to concurrent commands, reports an error reply without
  * retrying, and keeps working afterwards. Some clients do not, so run `conformanceCases` on your node. For a client
  * with a socket, prefer `supervisedNode`, which also replaces lost connections.
  *

@@ -43,6 +43,7 @@ async function setUp(workerCount: number) {
     const worker = spawnScript(program, [], env);
     onTestFinished(() => void worker.kill("SIGKILL"));
   }
+  await expect.poll(() => queue.getWorkersCount()).toBe(workerCount);
   const listSteps = (customer: string) => queueServer.command("LRANGE", customer, "0", "-1");
   return { queue, lockServer, other, listSteps };
 }
