@@ -23,7 +23,9 @@ const program = await buildProgram(
   (code) =>
     code
       .replace(/console\.log\(.*/, WORK)
-      .replace("ioredisNode(redis)", "ioredisNode(new Redis(process.env.LOCK_URL))"),
+      .replace("ioredisNode(redis)", "ioredisNode(new Redis(process.env.LOCK_URL))")
+      // Like `instrument`, this listener turns Redlatch's own warning off.
+      .replace("const worker =", 'redlock.on("nodeFailed", () => {}); $&'),
   fileURLToPath(new URL("../../.cache/docs/bullmq-delays", import.meta.url)),
 );
 
@@ -38,14 +40,19 @@ async function setUp(workerCount: number) {
   onTestFinished(() => client.disconnect());
   const other = new Redlock([ioredisNode(client)], { ttlMs: 120_000, nodeTimeoutMs: 5_000 });
   onTestFinished(() => other.close());
+  let log = "";
   for (let index = 0; index < workerCount; index++) {
     const env = { REDIS_URL: queueServer.url, LOCK_URL: lockServer.url };
     const worker = spawnScript(program, [], env);
     onTestFinished(() => void worker.kill("SIGKILL"));
+    worker.stderr.on("data", (text) => {
+      log += text;
+    });
   }
   await expect.poll(() => queue.getWorkersCount()).toBe(workerCount);
   const listSteps = (customer: string) => queueServer.command("LRANGE", customer, "0", "-1");
-  return { queue, lockServer, other, listSteps };
+  const readLog = () => log.split("\n").filter(Boolean);
+  return { queue, lockServer, other, listSteps, readLog };
 }
 
 it("two workers of the BullMQ recipe serve another customer during a backlog, whose jobs then run once and one at a time", async () => {
@@ -86,4 +93,19 @@ it("the BullMQ recipe fails a job whose work throws, even if the error comes fro
     .poll(listReasons)
     .toEqual(expect.arrayContaining(["card declined", expect.stringContaining('"ledger"')]));
   expect([await listSteps("ann"), await listSteps("bob")]).toEqual([["start"], ["start"]]);
+});
+
+it("the BullMQ recipe logs why it delays a job if Redis refuses its lock for good", async () => {
+  const { queue, lockServer, readLog } = await setUp(1);
+  await lockServer.command("ACL", "SETUSER", "default", "resetkeys");
+  const { id } = await queue.add("charge", { customer: "ann" });
+  await expect.poll(readLog).toContainEqual(expect.stringMatching(`job ${id} .*NOPERM`));
+});
+
+it("the BullMQ recipe logs a lock that never becomes free, but not each return to the queue", async () => {
+  const { queue, other, readLog } = await setUp(1);
+  await other.acquire("customer:ann");
+  const { id } = await queue.add("charge", { customer: "ann" });
+  await expect.poll(readLog).toContainEqual(expect.stringMatching(`job ${id} .*"customer:ann"`));
+  expect((await queue.getJob(id!))?.attemptsStarted).toBeGreaterThanOrEqual(5);
 });
