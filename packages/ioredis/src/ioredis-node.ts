@@ -26,7 +26,8 @@ export interface IoredisNodeOptions {
   readonly timeoutMs?: number | undefined;
   /**
    * How many replicas have to acknowledge a lock, an extension, a fencing token or a result before it counts. If the
-   * number covers all replicas, including those with priority 0, a failover never gives a lock two holders.
+   * number covers all replicas, including those with priority 0, a failover never gives a lock two holders, under the
+   * conditions in docs/operations/failover.md.
    *
    * The price: while fewer replicas answer, this node grants and extends nothing, so held leases expire. If the number
    * covers all replicas, that happens after each failover and during each replica's maintenance.
