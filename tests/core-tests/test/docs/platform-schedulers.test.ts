@@ -35,7 +35,9 @@ describe.each(["Cloudflare Workers", "Vercel Cron", "Deno.cron", "Nitro"])(
 );
 
 it("with the guide's row for Bun.cron, a run happens once if it starts early, or less than 30 seconds late", async () => {
-  expect(GUIDE).toContain("starts at least 30 seconds late");
+  expect(readSection("reference/limits.md", "Runs that repeat")).toContain(
+    "at least 30 seconds late",
+  );
   const times = ["08:05:00", "08:05:59.998", "08:06:00.020", "08:06:29", "08:06:30"];
   const ran = await deliver(readRunByRow("Bun.cron"), ...times);
   expect(ran).toEqual(["08:05:00", "08:05:59.998", "08:06:30"]);
