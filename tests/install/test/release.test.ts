@@ -1,4 +1,11 @@
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
@@ -9,11 +16,22 @@ import { run } from "../src/run.ts";
 const copy = mkdtempSync(join(tmpdir(), "redlatch-release-"));
 let lintError: unknown;
 
+const readText = (folder: string, file: string) => readFileSync(join(folder, file), "utf8");
+
+const CHANGESETS = {
+  "a.md": /```text\n(---.+?)```/s.exec(readText(repository, "CONTRIBUTING.md"))![1]!,
+  "b.md": '---\n"redlatch": minor\n---\n\nA change\nwithout steps.\n',
+  "c.md": '---\n"redlatch": patch\n---\n\n### Upgrade steps\n\n- If you do this,\n  do that.\n',
+};
+
 beforeAll(async () => {
   await copyRepository(copy);
   symlinkSync(join(repository, "node_modules"), join(copy, "node_modules"));
-  // Right after a release there is no other changeset.
-  writeFileSync(join(copy, ".changeset/test.md"), '---\n"redlatch": patch\n---\n\nA change.\n');
+  const pending = readdirSync(join(copy, ".changeset")).filter((name) => name.endsWith(".md"));
+  for (const name of pending) rmSync(join(copy, ".changeset", name));
+  for (const [name, text] of Object.entries(CHANGESETS)) {
+    writeFileSync(join(copy, ".changeset", name), text);
+  }
   await run(copy, "npm", ["run", "release:version"]);
   await run(copy, "git", ["add", "--all"]);
   await run(copy, join(repository, "node_modules/.bin/biome"), ["check", "--staged"]).catch(
@@ -33,6 +51,29 @@ it("a release gives all packages and npm's lockfile the same new version", () =>
   for (const folder of published) {
     expect(readJson(copy, folder, "package.json").version, folder).toBe(lockfile.version);
   }
+});
+
+it("a release lists its changes and then their upgrade steps, and leaves older versions as they are", () => {
+  const [title, newest, ...older] = readText(copy, "CHANGELOG.md").split(/^(?=## )/m);
+  expect(newest).toBe(`## ${readJson(copy, "package.json").version}
+
+### Minor Changes
+
+- A change
+  without steps.
+
+### Patch Changes
+
+- If a master of a Cluster does not answer, \`redlatch doctor\` names it and exits with 1.
+
+### Upgrade steps
+
+- If a script runs \`redlatch doctor\` on a Cluster, expect exit code 1 whenever a master does not answer.
+- If you do this,
+  do that.
+
+`);
+  expect([title, ...older].join("")).toBe(readText(repository, "CHANGELOG.md"));
 });
 
 it("the commit of a release passes the checks of format and lint", () => {

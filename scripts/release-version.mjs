@@ -1,0 +1,29 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { STEPS_HEADING, splitChangeset } from "./changelog.mjs";
+import { main, run } from "./command.mjs";
+import { inRepository, root } from "./repository.mjs";
+
+// Runs `changeset version`, which can only list changes, and adds the changesets' upgrade steps to the new version.
+
+function readUpgradeSteps() {
+  return readdirSync(inRepository(".changeset"))
+    .filter((file) => file.endsWith(".md"))
+    .sort()
+    .map((file) => splitChangeset(readFileSync(inRepository(".changeset", file), "utf8")).steps)
+    .filter((steps) => steps !== "");
+}
+
+function addToNewestVersion(steps) {
+  const path = inRepository("CHANGELOG.md");
+  const [title, newest, ...older] = readFileSync(path, "utf8").split(/^(?=## )/m);
+  const section = `${STEPS_HEADING}\n\n${steps.join("\n")}\n\n`;
+  writeFileSync(path, [title, newest, section, ...older].join(""));
+}
+
+await main(async () => {
+  // `changeset version` deletes the changesets.
+  const steps = readUpgradeSteps();
+  const code = await run("changeset", ["version"], { cwd: root });
+  if (code === 0 && steps.length > 0) addToNewestVersion(steps);
+  return code;
+});
