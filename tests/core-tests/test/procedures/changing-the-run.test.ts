@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { deliverRuns, type ReadRun, readRunByRow } from "../docs/deliver-runs.ts";
-import { readSection } from "./manual.ts";
+import { readUpgradeStep } from "./manual.ts";
 
-const STEPS = readSection("operations/upgrading.md", "The `run` argument of `runScheduled`");
+const STEPS = readUpgradeStep("as the `run` of `runScheduled`");
 
 const scheduledTime: ReadRun = (controller) => new Date(controller.scheduledTime);
 const nearestMinute: ReadRun = () => String(Math.round(Date.now() / 60_000));

@@ -14,7 +14,7 @@ const DUE = new Date("2027-01-01T03:00:00Z");
 
 const { runCleanup } = await runBlock<{
   runCleanup(redlock: Redlock, date: Date, job: Job): Promise<unknown>;
-}>("docs/operations/upgrading.md", "moving-job.ts");
+}>("CHANGELOG.md", "moving-job.ts");
 
 /** What the manual printed before there was `runScheduled`. */
 const runOldRecipe = (redlock: Redlock, job: Job) =>
