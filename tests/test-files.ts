@@ -30,6 +30,7 @@ export const QUICK: string[] = toGlobs([
   "tests/core-tests/test/{docs/reference-defaults,layers,simulation/first-seeds}",
   "tests/core-tests/test/lua-files/{declared-keys,generated}",
   "tests/core-tests/test/real-servers/{fencing/cluster,fencing/fencing,waiting/contention}",
+  "tests/test-servers/test/edit-text",
 ]).map((glob) => glob.replace("*.test.ts", "!(*.slow).test.ts"));
 
 /**

@@ -1,3 +1,4 @@
+export { editText, type TextEdit } from "./edit-text.ts";
 export { lazy } from "./lazy.ts";
 export { type Forwarder, PRE_SHARED_KEY, startForwarder } from "./network/forwarder.ts";
 export { freePort } from "./network/free-port.ts";
