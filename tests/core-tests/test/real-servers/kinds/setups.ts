@@ -2,6 +2,7 @@ import { behindTwemproxy, type RedlockOptions } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
 import {
+  editText,
   requireProgram,
   type ServerOptions,
   startCluster,
@@ -99,8 +100,13 @@ async function withAcl(
   };
 }
 
-const exactKeys = (kind: Kind, name: string) =>
-  RELEASED_ACL[kind].replace("~lock:*", `~lock:${name} ~lock:{${name}}#0 ~lock:{${name}}#1`);
+function exactKeys(kind: Kind, name: string): string {
+  const rules = RELEASED_ACL[kind];
+  if (kind === "counter election") {
+    return editText(rules, ["~counter-election:*", `~counter-election:${name}`]);
+  }
+  return editText(rules, ["~lock:*", `~lock:${name} ~lock:{${name}}#0 ~lock:{${name}}#1`]);
+}
 
 async function cluster(connect: (url: string) => Promise<Client>): Promise<Deployment> {
   const pool = await startCluster();
