@@ -2,7 +2,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type RealServer, type ServerPool, startServers } from "@redlatch/test-servers";
+import { editText, type RealServer, type ServerPool, startServers } from "@redlatch/test-servers";
 import ts from "typescript";
 import { afterAll, beforeAll, expect } from "vitest";
 import { readDocument, readProgram } from "./documents.ts";
@@ -70,7 +70,12 @@ export function useProjects(): Projects {
     const project = createProject();
     expect(await run(project, "npm", ["--version"], env)).toMatch(new RegExp(`^${npmMajor}\\.`));
     const [command] = /(?<=^npm )install .*git\+file:.*/m.exec(readDocument("README.md"))!;
-    const args = command.split(" ").map((word) => word.replace("/path/to/redlatch", clone));
+    // The path is inserted after the split, because it may contain spaces.
+    const args = command
+      .split(" ")
+      .map((word) =>
+        word.startsWith("git+file:") ? editText(word, ["/path/to/redlatch", clone]) : word,
+      );
     await run(project, "npm", args.map(pinVersion), env);
     return project;
   }

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type ServerPool, startServers } from "@redlatch/test-servers";
+import { editText, type ServerPool, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readDocument } from "../src/documents.ts";
 import { expectPinnedVersions, pinnedVersions, pinVersion } from "../src/pinned-versions.ts";
@@ -138,7 +138,7 @@ it.each([
   cpSync(join(folder, file), join(project, file));
   const command = `npm install ${original}@file:redlatch-${name}-VERSION.tgz`;
   expect(readDocument("docs/start/coming-from-redlock.md")).toContain(command);
-  await runLines(project, command.replace("VERSION", version));
+  await runLines(project, editText(command, ["VERSION", version]));
   expectPinnedVersions(project);
   expect(readJson(project, "node_modules", original, "package.json").name).toBe(
     `@redlatch/${name}`,
@@ -182,7 +182,7 @@ it("the manual's override replaces the redlock of another package, and keeps the
   const file = `redlatch-redlock-${version}.tgz`;
   cpSync(join(folder, file), join(project, file));
 
-  const page = readDocument("docs/reference/replacements.md").replace("VERSION", version);
+  const page = editText(readDocument("docs/reference/replacements.md"), ["VERSION", version]);
   const [, json, command] = /```json\n(.*?)```[^`]*`(npm install)`/s.exec(page)!;
   const { dependencies, overrides } = JSON.parse(json!);
   const manifest = readJson(project, "package.json");

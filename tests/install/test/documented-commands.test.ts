@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { restServer } from "@redlatch/test-servers";
+import { editText, restServer } from "@redlatch/test-servers";
 import { expect, inject, it } from "vitest";
 import { bun, deno } from "../../runtimes/src/runtimes.ts";
 import { readBlocks, readDocument, readProgram } from "../src/documents.ts";
@@ -30,10 +30,10 @@ it.each([
   "the README's first program fails if it loses its lock during %s work",
   async (_, workMs, error) => {
     const cwd = await installWith("ioredis");
-    const program = readProgram("README.md", "lock.mjs").replace(
+    const program = editText(readProgram("README.md", "lock.mjs"), [
       "await sleep(1_000",
       `await redis.del("lock:report:daily"); await sleep(${workMs}`,
-    );
+    ]);
     writeFileSync(join(cwd, "lost.mjs"), program);
     await expect(
       run(cwd, process.execPath, ["lost.mjs"], { REDIS_URL: server().url }),
@@ -49,7 +49,10 @@ async function installWith(client: string): Promise<string> {
   expect(command).toBe("npm install --allow-git=root git+file:///path/to/redlatch ioredis\n");
   if (!projectsByClient.has(client)) {
     const project = createProject();
-    await runLines(project, command.replace(/git\+file:.*/, `${archive} ${pinVersion(client)}`));
+    await runLines(
+      project,
+      editText(command, [/git\+file:.*/, `${archive} ${pinVersion(client)}`]),
+    );
     expectPinnedVersions(project);
     projectsByClient.set(client, project);
   }
@@ -70,8 +73,10 @@ it.each([
   "after the installation, a program of %s runs and ends: %s",
   async (page, file, client, stdout) => {
     const cwd = await installWith(client);
+    const printed = readProgram(page, file);
     // All seeds of the simulation would take ten seconds.
-    writeFileSync(join(cwd, file), readProgram(page, file).replace("seed < 20", "seed < 1"));
+    const code = file === "simulate.mjs" ? editText(printed, ["seed < 20", "seed < 1"]) : printed;
+    writeFileSync(join(cwd, file), code);
     await using rest = await restServer(server());
     const env = {
       REDIS_URL: server().url,
@@ -98,7 +103,7 @@ it("after the installation, the first example of the command line runs a program
     mode: 0o755,
   });
   const [, lines] = /```sh\n(.*?)```/s.exec(readDocument("docs/reference/command-line.md"))!;
-  const printed = await runLines(project, lines!.replace(/redis:\S+/, server().url));
+  const printed = await runLines(project, editText(lines!, [/redis:\S+/, server().url]));
   expect(printed).toBe("nightly-backup --full\n");
 });
 

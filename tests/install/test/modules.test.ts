@@ -10,6 +10,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { isRedlockError, ResourceHeldError } from "@redlatch/core";
+import { editText } from "@redlatch/test-servers";
 import ts from "typescript";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readJson, repository } from "../src/repository.ts";
@@ -63,9 +64,11 @@ it("all modules share one copy of the core, without any Redis client installed",
     await redlock.close();`;
   writeFileSync(join(project, "program.mjs"), program);
   expect(await run(project, process.execPath, ["program.mjs"])).toBe("RESOURCE_HELD\n");
-  const required = program
-    .replace(/import (.*) from (".*");/g, "const $1 = require($2);")
-    .replace(/const redlock.*/s, "(async () => {$&\n})();");
+  const required = editText(
+    program,
+    [/import (.*) from (".*");/g, "const $1 = require($2);"],
+    [/const redlock.*/s, "(async () => {$&\n})();"],
+  );
   writeFileSync(join(project, "program.cjs"), required);
   expect(await run(project, process.execPath, ["program.cjs"])).toBe("RESOURCE_HELD\n");
 });

@@ -11,6 +11,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, extname, join } from "node:path";
+import { editText } from "@redlatch/test-servers";
 import { consumer, here, repository } from "./folders.ts";
 import { writeOwnDrivers } from "./own-drivers.ts";
 
@@ -60,14 +61,19 @@ function installPackages(): void {
   }
 }
 
+const IMPORT_OF_REDLATCH = /["'`]redlatch["'`/]/;
+
+const toScopedName = (_match: string, end: string) =>
+  end === "/" ? '"@redlatch/' : '"@redlatch/core"';
+
 /** Makes the programs in a folder import the scoped packages instead of `redlatch`. */
 function scopeImports(folder: string): void {
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" });
   for (const file of paths.filter((path) => extname(path) !== "")) {
-    const code = readFileSync(join(folder, file), "utf8")
-      .replaceAll('"redlatch"', '"@redlatch/core"')
-      .replaceAll('"redlatch/', '"@redlatch/');
-    writeFileSync(join(folder, file), code);
+    const code = readFileSync(join(folder, file), "utf8");
+    // Some programs import only other programs, or a client.
+    if (!IMPORT_OF_REDLATCH.test(code)) continue;
+    writeFileSync(join(folder, file), editText(code, [/"redlatch(\/|")/g, toScopedName]));
   }
 }
 

@@ -1,5 +1,6 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { editText } from "@redlatch/test-servers";
 import { expect, inject, it } from "vitest";
 import { readBlocks, readDocument } from "../../src/documents.ts";
 import { useProjects } from "../../src/projects.ts";
@@ -15,7 +16,7 @@ const { server, createClone, createFolder, createProject } = useProjects();
 it("the global installation puts the command on the PATH", async () => {
   const [command] = readBlocks("docs/reference/installing.md", "The command");
   const prefix = createFolder();
-  await runLines(dirname(archive), command!.replace("VERSION", version), {
+  await runLines(dirname(archive), editText(command!, ["VERSION", version]), {
     npm_config_prefix: prefix,
   });
   expect(await run(prefix, join(prefix, "bin/redlatch"), ["--version"])).toBe(`${version}\n`);

@@ -1,6 +1,6 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { freePort, restServer } from "@redlatch/test-servers";
+import { editText, freePort, restServer } from "@redlatch/test-servers";
 import { expect, inject, it } from "vitest";
 import { Target } from "../../../../apps/cloudflare-worker/test/target.ts";
 import { Endpoint } from "../../../../apps/node-cron/test/endpoint.ts";
@@ -21,9 +21,11 @@ const { server, createFolder } = useProjects();
 async function copyExample(name: string): Promise<{ project: string; start: string }> {
   const [install, start] = readBlocks(`apps/${name}/README.md`, "Start your own");
   const project = createFolder();
-  const lines = install!
-    .replace("git+file:///path/to/redlatch", archive)
-    .replaceAll("/path/to/redlatch", '"$CLONE"');
+  const lines = editText(
+    install!,
+    ["git+file:///path/to/redlatch", archive],
+    [/\/path\/to\/redlatch/g, '"$CLONE"'],
+  );
   await runLines(project, lines, { CLONE: repository });
   return { project, start: start!.trim() };
 }

@@ -1,5 +1,6 @@
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { editText } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { readBlocks, readProgram } from "../../src/documents.ts";
 import { FIRST_LOCK, useProjects } from "../../src/projects.ts";
@@ -11,10 +12,10 @@ import { type Registry, startRegistry } from "../../src/start-registry.ts";
 
 const { server, createClone, createFolder, createProject } = useProjects();
 
-const [pack, npmInstall, pnpmOverride, pnpmAdd] = readBlocks(
-  "docs/reference/installing.md",
-  "Separate packages",
-).map((block) => block.replaceAll("VERSION", version));
+const [pack, ...installing] = readBlocks("docs/reference/installing.md", "Separate packages");
+const [npmInstall, pnpmOverride, pnpmAdd] = installing.map((block) =>
+  editText(block, [/VERSION/g, version]),
+);
 
 /** Installing and building all packages takes minutes on a busy machine. */
 const BUILDING_MS = 600_000;
@@ -26,7 +27,7 @@ let registry: Registry;
 beforeAll(async () => {
   registry = await startRegistry(new Map());
   packedFiles = createFolder();
-  await runLines(await createClone(), pack!.replace("/path/to/project", packedFiles), {
+  await runLines(await createClone(), editText(pack!, ["/path/to/project", packedFiles]), {
     TURBO_TELEMETRY_DISABLED: "1",
   });
 }, BUILDING_MS);
@@ -37,9 +38,11 @@ function createProjectWithFiles(): string {
   const project = createProject();
   cpSync(packedFiles, project, { recursive: true });
   writeFileSync(join(project, ".npmrc"), registry.setting);
-  const program = readProgram("README.md", "lock.mjs")
-    .replace('"redlatch"', '"@redlatch/core"')
-    .replace('"redlatch/ioredis"', '"@redlatch/ioredis"');
+  const program = editText(
+    readProgram("README.md", "lock.mjs"),
+    ['"redlatch"', '"@redlatch/core"'],
+    ['"redlatch/ioredis"', '"@redlatch/ioredis"'],
+  );
   writeFileSync(join(project, "lock.mjs"), program);
   return project;
 }

@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { editText } from "@redlatch/test-servers";
 import { expect, inject, it } from "vitest";
 import { readDocument, readProgram } from "../../src/documents.ts";
 import { useProjects } from "../../src/projects.ts";
@@ -35,10 +36,10 @@ it("outside Next.js, Vercel finds the time limit of a route only with the manual
   await runLines(project, `npm init --yes\nnpm install ${archive} ${packages}`);
   const [lines] = /export const config = .*\n.*\n/.exec(readDocument(PAGE))!;
   const replaceLimit = (route: string, replacement: string) =>
-    readProgram(PAGE, route).replace(/export const maxDuration = \d+;/, replacement);
+    editText(readProgram(PAGE, route), [/export const maxDuration = \d+;/, replacement]);
   const files = {
     "api/report.ts": replaceLimit("route.ts", lines),
-    "api/cleanup.ts": replaceLimit("cron-route.ts", lines.replace("60", "300")),
+    "api/cleanup.ts": replaceLimit("cron-route.ts", editText(lines, ["60", "300"])),
     "api/unchanged.ts": readProgram(PAGE, "route.ts"),
     "api/variable.ts": replaceLimit(
       "route.ts",
