@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { pollUntil, restServer, startServers } from "@redlatch/test-servers";
+import { editText, pollUntil, restServer, startServers } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { Target } from "./target.ts";
 import { bundleText, Workerd } from "./workerd.ts";
@@ -11,7 +11,7 @@ const page = readFileSync(new URL("../../../docs/serverless/README.md", import.m
 const [PRINTED] = /^\/\/ worker\.js\n.*?(?=^```)/ms.exec(page)!;
 
 const addOptions = (code: string, options: string) =>
-  code.replace('onLost: "throw"', `$&, ${options}`);
+  editText(code, ['onLost: "throw"', `$&, ${options}`]);
 
 /** The printed Worker with the addition under "Clients that disconnect". */
 const WITH_SIGNAL = addOptions(PRINTED, "signal: request.signal");
@@ -39,7 +39,7 @@ async function startWorker(code: string, flags: string[] = []) {
   // The lock must not expire during a test, or it would look released.
   const edited = addOptions(code, "ttlMs: 600_000, nodeTimeoutMs: 20_000");
   const workerd = await Workerd.startBundle(
-    await bundleText(edited.replace('"the report"', work)),
+    await bundleText(editText(edited, ['"the report"', work])),
     { UPSTASH_REDIS_REST_URL: database.url, UPSTASH_REDIS_REST_TOKEN: database.token },
     flags,
   );
@@ -92,7 +92,7 @@ it("the manual's Worker logs a failure that happens after its client has disconn
 });
 
 it("control: with only request.signal and the waitUntil option, a disconnect leaves the lock held", async () => {
-  const code = WITH_SIGNAL.replace(/^ *ctx\.waitUntil\(.*/m, "");
+  const code = editText(WITH_SIGNAL, [/^ *ctx\.waitUntil\(.*/m, ""]);
   const { finishRequest, isLocked, disconnectDuring } = await startWorker(code, SIGNAL_FLAGS);
   await disconnectDuring("the work");
   finishRequest();
@@ -107,8 +107,7 @@ it("the manual's streamUnderLock releases its lock if a Worker's client disconne
     await (async (lease) => "the report")({ signal });
     return new ReadableStream();
   }));`;
-  const code = WITH_SIGNAL.replace(/const call = .*409 \}\);/s, respond) + recipe;
-  expect(code).toContain(respond);
+  const code = editText(WITH_SIGNAL, [/const call = .*409 \}\);/s, respond]) + recipe;
   const { isLocked, disconnectDuring } = await startWorker(code, SIGNAL_FLAGS);
   await disconnectDuring("the work");
   await expect.poll(isLocked).toBe(false);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Readable } from "node:stream";
-import { restServer, startServers } from "@redlatch/test-servers";
+import { editText, restServer, startServers } from "@redlatch/test-servers";
 import { Miniflare } from "miniflare";
 import { expect, it, onTestFinished } from "vitest";
 import { Target } from "./target.ts";
@@ -48,7 +48,7 @@ async function startSlowWorker() {
     finishWork = resolve;
   });
   const work = `fetch("${target.url}", { signal: lease.signal }).then(() => "the report")`;
-  const started = await startWorker(PRINTED.replace('"the report"', work));
+  const started = await startWorker(editText(PRINTED, ['"the report"', work]));
   return { ...started, finishWork, countRuns: () => target.began.length };
 }
 
@@ -59,7 +59,7 @@ it("the manual's Worker builds the report for each repeated request, and leaves 
 });
 
 it("the manual's Worker responds with valid JSON if the reader's work returns nothing", async () => {
-  const { request } = await startWorker(PRINTED.replace('"the report"', "{}"));
+  const { request } = await startWorker(editText(PRINTED, ['"the report"', "{}"]));
   expect(await request()).toEqual({ status: 200, body: "{}" });
 });
 
@@ -99,7 +99,7 @@ it("after a failed request, the background work of the manual's Worker ends long
   const reporting = `ttlMs: 300_000,
     waitUntil: (promise) => ctx.waitUntil(promise.then(() => fetch("${target.url}")))`;
   const { server, database, request } = await startWorker(
-    PRINTED.replace("waitUntil: (promise) => ctx.waitUntil(promise)", reporting),
+    editText(PRINTED, ["waitUntil: (promise) => ctx.waitUntil(promise)", reporting]),
   );
   expect(await request()).toEqual(REPORT);
   await expect.poll(() => target.began.length, PATIENTLY).toBe(1);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import type { Readable } from "node:stream";
-import { type RestServer, restServer, startServers } from "@redlatch/test-servers";
+import { editText, type RestServer, restServer, startServers } from "@redlatch/test-servers";
 import { Miniflare } from "miniflare";
 import { it, type TestContext } from "vitest";
 import { Target } from "./target.ts";
@@ -23,7 +23,7 @@ async function startServices({ onTestFinished }: TestContext) {
   const target = await Target.start();
   onTestFinished(() => target[Symbol.asyncDispose]());
   const work = `if (!(await fetch("${target.url}", { signal })).ok) throw new Error("the target failed");`;
-  const code = await bundleText(PRINTED.replace(/\/\/ Put your work here.*/, work));
+  const code = await bundleText(editText(PRINTED, [/\/\/ Put your work here.*/, work]));
 
   function startWorker() {
     let log = "";

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { EventEmitter, once } from "node:events";
 import {
+  editText,
   pollUntil,
   type RestServer,
   restServer,
@@ -156,7 +157,7 @@ it.each([302, 307])(
 );
 
 it("a webhook that the target does not answer in time is refused, and its lock is released", async () => {
-  const shortenLimit = (code: string) => code.replace(/(?<=TARGET_TIMEOUT_MS = )\w+/, "300");
+  const shortenLimit = (code: string) => editText(code, [/(?<=TARGET_TIMEOUT_MS = )\w+/, "300"]);
   await using hasty = await Workerd.start(bindings, shortenLimit);
   target.held = new Promise(() => {});
   expect(await hasty.deliver("silent-1")).toMatchObject({

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { processState } from "@redlatch/test-servers";
+import { editText, processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
 import { type RunningScript, startScript, waitFor } from "./start-script.ts";
@@ -59,7 +59,7 @@ if (isLinux) {
   it.concurrent.each(ENDS)(
     "%s under %s ends a step in its own session, but no daemon",
     async (_, words, end) => {
-      const daemon = DAEMON.replace("process", "daemon");
+      const daemon = editText(DAEMON, ["process", "daemon"]);
       const script = start(redlatch(words), `${daemon}; ${STEP} ${WORK}`);
       const daemonPid = Number(await script.hears(/(?<=daemon )\d+/));
       // In the foreground, redlatch looks at the job every two seconds, or more often.
@@ -103,7 +103,7 @@ it.concurrent("a job that survives SIGHUP can leave a daemon behind", async () =
 });
 
 it.concurrent("a job that answers SIGINT with exit code 0 leaves no step behind", async () => {
-  const step = STEP.replace("IGNORE", "DEFAULT");
+  const step = editText(STEP, ["IGNORE", "DEFAULT"]);
   const job = `trap 'exit 0' INT; ${step} echo working; ${waitFor("go")}`;
   const script = start(`node "$CLI" run --grace 3s "$NAME" --`, job);
   expect(await findStateAfter(script, signalGroup("SIGINT"))).toBe("gone");
@@ -122,7 +122,7 @@ it.concurrent("the watchdog ends a step whose parent has died of an earlier SIGT
 });
 
 it.concurrent("an orphan in the session of a nested job belongs to the outer one", async () => {
-  const orphan = DAEMON.replace("setsid; ", "");
+  const orphan = editText(DAEMON, ["setsid; ", ""]);
   const script = start(
     `${redlatch("run --ttl 4s")} perl -MPOSIX -e 'fork ? wait : (setsid, exec @ARGV)'`,
     `${orphan}; ${WORK}`,

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import {
+  editText,
   follow,
   pollUntil,
   type RealServer,
@@ -199,8 +200,8 @@ it("doctor says which permissions an ACL user lacks, and needs no others itself"
   const users = {
     complete: [locks, fencing, wakeUps],
     plain: [locks],
-    reader: [locks.replace("+pexpire", "")],
-    subscriber: [locks, fencing, wakeUps.replace("+unsubscribe", "")],
+    reader: [editText(locks, ["+pexpire", ""])],
+    subscriber: [locks, fencing, editText(wakeUps, ["+unsubscribe", ""])],
   };
   const url = good!.url;
   const results = Object.entries(users).map(async ([user, permissions]) => {

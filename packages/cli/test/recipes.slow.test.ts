@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect } from "node:net";
 import { delimiter, join } from "node:path";
 import { createServer } from "node:tls";
-import { startServers } from "@redlatch/test-servers";
+import { editText, startServers } from "@redlatch/test-servers";
 import { describe, it, type TestContext } from "vitest";
 import { parseDuration } from "../src/arguments/duration.ts";
 import { cli, folder } from "./bundle.ts";
@@ -16,7 +16,7 @@ const readPage = (page: string) =>
 function readRecipe(heading: string): string {
   const [, section = ""] = readPage("reference/command-line.md").split(`### ${heading}\n`);
   const words = section.replace(/[[\]",]/g, "").replace(/\s+/g, " ");
-  return /redlatch run .*? --(?= )/.exec(words)![0].replace("/etc/redlatch-nodes", "nodes");
+  return /redlatch run .*? --(?= )/.exec(words)![0];
 }
 
 /** Starts a server, and creates a folder for the machines. They find `redlatch` and these scripts on their PATH. */
@@ -46,9 +46,9 @@ const BACKUP = { backup: "echo done >>log" };
 /** Kubernetes has to wait for its lock, so its recipe runs this many times faster. */
 const SPEED = 30;
 const speedUp = (recipe: string) =>
-  recipe.replace(/\b\d+[smh]\b/g, (time) => `${parseDuration(time) / SPEED}ms`);
+  editText(recipe, [/\b\d+[smh]\b/g, (time) => `${parseDuration(time) / SPEED}ms`]);
 
-const CRON = readRecipe("cron");
+const CRON = editText(readRecipe("cron"), ["/etc/redlatch-nodes", "nodes"]);
 const SYSTEMD = readRecipe("systemd timers");
 const KUBERNETES = speedUp(readRecipe("Kubernetes CronJob"));
 
@@ -78,7 +78,7 @@ describe.concurrent.for([
 
   it(`the recipe for ${name} reports a job that hangs, and lets the next one run`, async (test) => {
     const { run, readLog } = await createSite(test, BACKUP);
-    const impatient = recipe.replace(/--max-time \w+/, "--max-time 200ms");
+    const impatient = editText(recipe, [/--max-time \w+/, "--max-time 200ms"]);
     test.expect(await run(`${impatient} sleep 20`)).toBe(124);
     test.expect(await run(`${recipe} backup`)).toBe(0);
     test.expect(readLog()).toBe("done\n");

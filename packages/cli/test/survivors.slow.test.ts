@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { processState } from "@redlatch/test-servers";
+import { editText, processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { folder } from "./bundle.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
@@ -50,7 +50,7 @@ const findStep = async ({ hears }: RunningScript): Promise<number> =>
 
 const LEFT_BEHIND = `${STEP} & until [ -s foreign ]; do sleep 0.1; done; exit 3`;
 /** As under sudo, it stays in the group and shows no mark. It has lost its parent before redlatch can see it. */
-const ORPHAN = `sleep 0.2; (env -u REDLATCH_JOBS ${STEP.replace("setpgrp; ", "")} &)
+const ORPHAN = `sleep 0.2; (env -u REDLATCH_JOBS ${editText(STEP, ["setpgrp; ", ""])} &)
   until [ -s foreign ]; do sleep 0.1; done; exit 3`;
 
 it.concurrent.each([

@@ -1,3 +1,4 @@
+import { editText } from "@redlatch/test-servers";
 import { memoryNode } from "@redlatch/testing";
 import { RELEASE } from "../../../../packages/core/test/scripts.ts";
 import type { MakeTwin } from "./run.ts";
@@ -15,7 +16,7 @@ const broken =
 const without = (command: Command, word: string): Command =>
   command.filter((each, index) => index < 3 || each !== word);
 
-const DELETES_NOTHING = RELEASE.lua.replace("'DEL'", "'EXISTS'");
+const DELETES_NOTHING = editText(RELEASE.lua, ["'DEL'", "'EXISTS'"]);
 
 /** Memory nodes with one fault each; the comparison has to notice every one of them. */
 export const BROKEN_NODES: readonly (readonly [fault: string, node: MakeTwin])[] = [

@@ -1,7 +1,13 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { type RealServer, type RestServer, restServer, startServers } from "@redlatch/test-servers";
+import {
+  editText,
+  type RealServer,
+  type RestServer,
+  restServer,
+  startServers,
+} from "@redlatch/test-servers";
 import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { readSection } from "../procedures/manual.ts";
 import { runBlock } from "./run-block.ts";
@@ -52,12 +58,11 @@ async function loadRoute(work: Work, edit = (code: string) => code): Promise<Rou
     "cron-route.ts",
     fileURLToPath(folder),
     (code) =>
-      edit(code)
-        .replace(
-          /import .* "@vercel\/functions";/,
-          "const waitUntil = (work) => test.kept.push(work);",
-        )
-        .replace(/\/\/ Put your work here.*/, "return test.work(signal);") + additions,
+      editText(
+        edit(code),
+        [/import .* "@vercel\/functions";/, "const waitUntil = (work) => test.kept.push(work);"],
+        [/\/\/ Put your work here.*/, "return test.work(signal);"],
+      ) + additions,
   );
   route.test.work = work;
   onTestFinished(async () => {
@@ -82,7 +87,7 @@ function createSender({ GET, test }: Route) {
 }
 
 const withMaxDuration = (seconds: number) => (code: string) =>
-  code.replace(/maxDuration = \d+/, `maxDuration = ${seconds}`);
+  editText(code, [/maxDuration = \d+/, `maxDuration = ${seconds}`]);
 
 it.each([
   { secret: SECRET, given: [null, "", "Bearer wrong", SECRET, `Bearer ${SECRET}x`] },
@@ -124,7 +129,7 @@ it("the cron route does the work for one of three concurrent requests", async ()
 it("with the edit for the Hobby plan, the cron route runs once for two requests in one hour", async () => {
   const [, date] = /set `run` to `(.+?)`/.exec(readSection(PAGE, "A cron route"))!;
   const request = await startInstance(vi.fn(), (code) =>
-    code.replace(/const run = .*/, `const run = ${date};`),
+    editText(code, [/const run = .*/, `const run = ${date};`]),
   );
   expect(await request("08:00:10")).toBe("200 done");
   expect(await request("08:59:50")).toBe("200 duplicate");
@@ -180,7 +185,7 @@ it("the cron route throws if a loop stops at signal.aborted because its time is 
 
 it("the cron route throws after a lost lock, even if another route has created the Redlock", async () => {
   const shareRedlock = (code: string) =>
-    code.replace(/let redlock.*/, "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);");
+    editText(code, [/let redlock.*/, "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);"]);
   const request = await startInstance(() => server.command("DEL", KEY), shareRedlock);
   await expect(request("08:05:00")).rejects.toMatchObject({ code: "LEASE_LOST" });
 });
@@ -220,11 +225,13 @@ it("after the steps for Vercel Schedules, a run happens once, in whatever minute
   const [, run] = /Set `run` to `(.+?)`/.exec(steps)!;
   const work = vi.fn();
   const { POST, test } = await loadRoute(work, (code) =>
-    code
-      .replace(/export async function GET.*/, `const handleSchedule = (it) => it;\n${opening}`)
-      .replace(/const run = .*/, `const run = ${run};`)
-      .replace(/const given = .*?status: 401 \}\);/s, "")
-      .replace(/return new Response\(outcome\);\n\}/, "});"),
+    editText(
+      code,
+      [/export async function GET.*/, `const handleSchedule = (it) => it;\n${opening}`],
+      [/const run = .*/, `const run = ${run};`],
+      [/const given = .*?status: 401 \}\);/s, ""],
+      [/return new Response\(outcome\);\n\}/, "});"],
+    ),
   );
   for (const [due, delivered, runs] of [
     ["08:00", "08:03:10", 1],

@@ -1,4 +1,5 @@
 import { CounterElection, Election, Redlock } from "@redlatch/core";
+import { editText } from "@redlatch/test-servers";
 import { memoryNode } from "@redlatch/testing";
 import ts from "typescript";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
@@ -21,9 +22,11 @@ function sleep(ms: number, _value: undefined, { signal }: { signal: AbortSignal 
 
 /** Runs the example of a source file. `scope` has what the example imports or declares. */
 function runExample(file: string, scope: Record<string, unknown>, pauseMs: number): Promise<void> {
-  const body = codeIn(file, "ts")
-    .replaceAll(/^(import|declare) .*$/gm, "")
-    .replace("1_000", String(pauseMs));
+  const body = editText(
+    codeIn(file, "ts"),
+    [/^(import|declare) .*$/gm, ""],
+    ["1_000", String(pauseMs)],
+  );
   const code = ts.transpile(`(async () => {${body}})()`, { target: ts.ScriptTarget.ES2022 });
   return new Function(...Object.keys(scope), `return ${code}`)(...Object.values(scope));
 }

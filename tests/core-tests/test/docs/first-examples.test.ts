@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type LeaseHandle, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
-import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
+import { editText, type RealServer, restServer, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import { beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
@@ -65,7 +65,7 @@ it("no second load of the forecast starts beside a slow one", async () => {
 const { runSweeper } = await runBlock<{
   runSweeper(redlock: Redlock, sweep: () => Promise<void>, shutdown: AbortSignal): Promise<void>;
 }>("docs/guides/leader-election.md", "sweeper.ts", undefined, (code) =>
-  code.replace("5_000", "100"),
+  editText(code, ["5_000", "100"]),
 );
 
 function startSweeper(work: () => Promise<void>) {

@@ -4,6 +4,7 @@ import { text } from "node:stream/consumers";
 import { type Lease, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import {
+  editText,
   freePort,
   pollUntil,
   type ScriptProcess,
@@ -52,17 +53,17 @@ async function end(
 
 /** Gives a recipe another time limit for its shutdown, and has it print "stopping" when that time begins. */
 const setTimeLimit = (code: string, ms: number): string =>
-  code.replace("sleep(10_000)", `(console.log("stopping"), sleep(${ms}))`);
+  editText(code, ["sleep(10_000)", `(console.log("stopping"), sleep(${ms}))`]);
 
 /** Keeps a job of the BullMQ recipe waiting for its lock, so that a signal finds it there even on a busy machine. */
-const waitLonger = (code: string): string => code.replace("waitMs: 1_000", "waitMs: 50_000");
+const waitLonger = (code: string): string => editText(code, ["waitMs: 1_000", "waitMs: 50_000"]);
 
 /** Starts the Express recipe with the routes of `shutdown-routes.mjs`. */
 async function startExpressWithRoutes(timeLimitMs: number) {
   const addRoutes = 'import { addRoutes } from "./shutdown-routes.mjs"; addRoutes(app, redlock);';
   // On a busy machine, requests may wait long for SIGTERM.
   const edit = (code: string) =>
-    setTimeLimit(code, timeLimitMs).replace("waitMs: 2_000", "waitMs: 50_000") + addRoutes;
+    editText(setTimeLimit(code, timeLimitMs), ["waitMs: 2_000", "waitMs: 50_000"]) + addRoutes;
   const port = await freePort();
   const env = { REDIS_URL: url, PORT: String(port) };
   const server = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
@@ -134,7 +135,7 @@ it("the Express recipe answers with the PDF, with 409 for a busy lock and with 5
     await redlock.forceRelease("lost");
     await lease.extend();
   }));`;
-  const edit = (code: string) => code.replace("app.use(", `${loseLock} $&`);
+  const edit = (code: string) => editText(code, ["app.use(", `${loseLock} $&`]);
   program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
   const post = (path: string) => fetch(`http://127.0.0.1:${port}${path}`, { method: "POST" });
   const render = () => post("/invoices/42/pdf");
@@ -203,7 +204,7 @@ it.each([
   const lease = await other.acquire("customer:cy");
   const edit = (code: string) =>
     // On a busy machine, BullMQ may need longer.
-    setTimeLimit(waitLonger(code), timeLimitMs).replace("sleep(1_000)", "sleep(30_000)");
+    editText(setTimeLimit(waitLonger(code), timeLimitMs), ["sleep(1_000)", "sleep(30_000)"]);
   program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], {
     REDIS_URL: url,
   });
@@ -224,11 +225,13 @@ it("the BullMQ recipe marks a job as completed that finishes after the time limi
   onTestFinished(() => queue.close());
   const untilClose = 'await new Promise((end) => lease.signal.addEventListener("abort", end));';
   const edit = (code: string) =>
-    setTimeLimit(code, 100)
-      .replace('"invoices"', '"late-invoices"')
-      .replace(/console\.log\(.*/, `$& ${untilClose}`)
+    editText(
+      setTimeLimit(code, 100),
+      ['"invoices"', '"late-invoices"'],
+      [/console\.log\(`charging.*/, `$& ${untilClose}`],
       // On a busy machine, BullMQ may need longer.
-      .replace("sleep(1_000)", "sleep(30_000)");
+      ["sleep(1_000)", "sleep(30_000)"],
+    );
   program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], {
     REDIS_URL: url,
   });
@@ -274,7 +277,7 @@ describe.each([
     const queue = new Queue(id, { connection: { url } });
     onTestFinished(() => queue.close());
     const edit = (code: string) =>
-      setTimeLimit(waitLonger(code), 60_000).replace('"invoices"', `"${id}"`);
+      editText(setTimeLimit(waitLonger(code), 60_000), ['"invoices"', `"${id}"`]);
     const worker = await buildProgram(GUIDE, "bullmq-worker.ts", edit);
     program = spawnScript(worker, [], { REDIS_URL: url });
     const lease = await other.acquire(`customer:${id}`);
@@ -290,7 +293,7 @@ it.each(["bullmq-worker.ts", "express-server.ts"])(
     const log =
       'for (const line of "abc") await sleep(10, [console.log(line), console.error(line)]);';
     const edit = (code: string) =>
-      `${code.replace("await redlock.close(", `${log} $&`)} console.log("ready");`;
+      `${editText(code, ["await redlock.close(", `${log} $&`])} console.log("ready");`;
     const env = { REDIS_URL: url, PORT: String(await freePort()) };
     program = spawnScript(await buildProgram(GUIDE, name, edit), [], env);
     await once(program.stdout, "data");
@@ -305,7 +308,7 @@ it.each(["bullmq-worker.ts", "express-server.ts"])(
   "the recipe %s throws without REDIS_URL, instead of locking on its own machine",
   async (name) => {
     const stub = 'class Redis { constructor() { throw new Error("it connects"); } }';
-    const edit = (code: string) => code.replace(/^import .* from "ioredis";$/m, stub);
+    const edit = (code: string) => editText(code, [/^import .* from "ioredis";$/m, stub]);
     program = spawnScript(await buildProgram(GUIDE, name, edit), [], { REDIS_URL: "" });
     expect(await text(program.stderr)).toContain("Error: REDIS_URL is missing");
   },

@@ -4,6 +4,7 @@ import { createInterface } from "node:readline";
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import {
+  editText,
   pollUntil,
   type RealServer,
   type ScriptProcess,
@@ -118,7 +119,8 @@ it("the guide's hand-over to a child process leaves no gap, and only one side ex
 
 it("the guide's hand-over to a child process fails, and leaves no process behind, if its lock is taken", async () => {
   await using _lease = await other.acquire("report:taken", { ttlMs: 120_000 });
-  const edit = (code: string) => code.replace('"report:weekly"', '"report:taken", { waitMs: 0 }');
+  const edit = (code: string) =>
+    editText(code, ['"report:weekly"', '"report:taken", { waitMs: 0 }']);
   // A child inherits the output of its parent, which closes only when both have ended.
   const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
   expect(await ended).toMatchObject({ code: 1, said: [] });
@@ -126,7 +128,7 @@ it("the guide's hand-over to a child process fails, and leaves no process behind
 
 it("the guide's hand-over to a child process fails if the work of the child fails", async () => {
   const edit = (code: string) =>
-    code.replace("report:weekly", "report:failing").replace("signal.throwIfAborted();", "throw 1;");
+    editText(code, ["report:weekly", "report:failing"], ["signal.throwIfAborted();", "throw 1;"]);
   const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
   expect(await ended).toMatchObject({ code: 1, said: ["handed over", "released"] });
 });

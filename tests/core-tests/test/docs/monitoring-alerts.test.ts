@@ -1,3 +1,4 @@
+import { editText } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import { dashboard } from "./grafana-dashboard.ts";
 import {
@@ -139,7 +140,7 @@ describe.each(METRIC_SOURCES)("with the printed code for %s", (source) => {
       ["LockLost", 3, 11],
     ]);
     expect(testRules(RULES, scrapes, expectations)).toBe("");
-    const control = testRules(RULES.replaceAll("for: 1m", ""), scrapes, expectations);
+    const control = testRules(editText(RULES, [/for: 1m/g, ""]), scrapes, expectations);
     expect(control).toMatch(/time: 25m.*\s+exp: .*\s+got: .*NoLocks/);
     expect(control).toMatch(/time: 30m.*\s+exp: .*\s+got: .*LockLost/);
   });
@@ -148,7 +149,7 @@ describe.each(METRIC_SOURCES)("with the printed code for %s", (source) => {
     const titles = ["Lost locks", "Lost locks by resource", "Results of once that were not stored"];
     const expectations = titles.flatMap((title) => {
       const [target] = dashboard.panels.find((panel) => panel.title === title)?.targets ?? [];
-      const query = target?.expr.replace(/\$__\w+/g, "5m").replace(/\$\w+/g, ".*");
+      const query = editText(target!.expr, [/\$__\w+/g, "5m"], [/\$\w+/g, ".*"]);
       return MINUTES.filter((minute) => minute === 4 || minute > 10).map((minute) => ({
         query: `sum(${query}) or vector(0)`,
         minute,

@@ -1,6 +1,6 @@
 import type { RedisNode } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
-import { startCluster, startServers, tcpProxy } from "@redlatch/test-servers";
+import { editText, startCluster, startServers, tcpProxy } from "@redlatch/test-servers";
 import { conformanceCases, silenceCases } from "@redlatch/testing/conformance";
 import { Cluster, Redis } from "ioredis";
 import { expect, it, onTestFinished } from "vitest";
@@ -20,7 +20,7 @@ const snippet = await runBlock<Snippet>(
   "docs/guides/own-driver.md",
   "test-driver.ts",
   undefined,
-  (code) => code.replace(/import \{ test \}.*/, COLLECT_TESTS),
+  (code) => editText(code, [/import \{ test \}.*/, COLLECT_TESTS]),
 );
 
 /** Returns the tests that the guide's snippet would give to a test runner. */

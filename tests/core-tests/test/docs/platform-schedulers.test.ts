@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { Redlock, runScheduled } from "@redlatch/core";
+import { editText } from "@redlatch/test-servers";
 import { memoryNode } from "@redlatch/testing";
 import express from "express";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -68,7 +69,7 @@ it.each([
   ["EventBridge rule", (time: string) => ({ "detail-type": "Scheduled Event", time })],
   [
     "EventBridge Scheduler",
-    (time: string) => JSON.parse(PAYLOAD.replace("<aws.scheduler.scheduled-time>", time)),
+    (time: string) => JSON.parse(editText(PAYLOAD, ["<aws.scheduler.scheduled-time>", time])),
   ],
 ])("with the guide's row for %s, an event that arrives twice runs once", async (name, toEvent) => {
   const handler = createHandler(name);

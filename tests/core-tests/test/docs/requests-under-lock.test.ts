@@ -3,6 +3,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import { Redlock } from "@redlatch/core";
+import { editText, type TextEdit } from "@redlatch/test-servers";
 import { memoryNode } from "@redlatch/testing";
 import { expect, it, onTestFinished } from "vitest";
 import { runBlock } from "./run-block.ts";
@@ -23,18 +24,22 @@ const redirectWritesToLogin: RequestListener = ({ method, url }, response) => {
   else response.writeHead(303, { location: "/login" }).end();
 };
 
-/** Imports a block that sends its requests to `url`, with a shorter time limit. */
-function importBlock<Module>(document: string, name: string, url: string, limitMs: number) {
+/** Imports a block with a shorter time limit. */
+function importBlock<Module>(
+  document: string,
+  name: string,
+  limitMs: number,
+  ...edits: TextEdit[]
+) {
   const edit = (code: string) =>
-    code
-      .replace("https://example.com/charge", url)
-      .replace(/maxHoldMs: \w+/, `maxHoldMs: ${limitMs}`);
+    editText(code, [/maxHoldMs: \w+/, `maxHoldMs: ${limitMs}`], ...edits);
   return runBlock<Module>(document, name, `${folder}/${limitMs}`, edit);
 }
 
 async function charge(url: string, limitMs: number): Promise<string> {
   type Guide = { charge(redlock: Redlock, invoice: string): Promise<string> };
-  const guide = await importBlock<Guide>("docs/guides/recipes.md", "charge.ts", url, limitMs);
+  const useUrl: TextEdit = ["https://example.com/charge", url];
+  const guide = await importBlock<Guide>("docs/guides/recipes.md", "charge.ts", limitMs, useUrl);
   return guide.charge(new Redlock([memoryNode()]), "42");
 }
 
@@ -43,7 +48,7 @@ async function translate(url: string, limitMs: number): Promise<string> {
     createTranslator(redlock: Redlock, url: string): (text: string) => Promise<string>;
   };
   const page = "docs/guides/shared-locks.md";
-  const guide = await importBlock<Guide>(page, "translations.ts", url, limitMs);
+  const guide = await importBlock<Guide>(page, "translations.ts", limitMs);
   return guide.createTranslator(new Redlock([memoryNode()]), url)("Hello");
 }
 

@@ -1,3 +1,4 @@
+import { editText } from "@redlatch/test-servers";
 import { readPage } from "../procedures/manual.ts";
 
 export type Run = Date | string;
@@ -11,7 +12,7 @@ export function readSchedulerCode(scheduler: string): string {
   const [, , callback, run] =
     rows.find(([, names]) => names?.split(", ").includes(scheduler)) ?? [];
   if (!callback || !run) throw new Error(`the guide's table has no row for ${scheduler}`);
-  return callback.replace("…", `return start(${run})`);
+  return editText(callback, ["…", `return start(${run})`]);
 }
 
 /** Makes the function or method that a scheduler's row prints. */

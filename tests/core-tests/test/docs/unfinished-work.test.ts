@@ -1,7 +1,13 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
+import {
+  editText,
+  type RealServer,
+  restServer,
+  startServers,
+  type TextEdit,
+} from "@redlatch/test-servers";
 import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
 import { beforeEach, expect, it, vi } from "vitest";
 import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
@@ -34,14 +40,19 @@ beforeEach(async () => {
   };
 });
 
+/** For each example, the edit that makes `test.work` its work. */
+const WORK_EDITS = {
+  "report-route.ts": ['async () => "the report"', "(lease) => test.work(lease.signal)"],
+  "report-lambda.ts": ['async () => "the report"', "(lease) => test.work(lease.signal)"],
+  "route.ts": ["buildReport(lease.signal)", "test.work(lease.signal)"],
+  "lambda.ts": ["renderInvoice(record, lease.signal)", "test.work(lease.signal)"],
+} satisfies Record<string, TextEdit>;
+
 /** Loads a printed example, whose work is `test.work`. */
-function load<Module>(page: string, name: string, edit = (code: string) => code) {
+function load<Module>(page: string, name: keyof typeof WORK_EDITS, ...edits: TextEdit[]) {
   const folder = new URL(`../../.cache/docs/unfinished-work-${++instances}`, import.meta.url);
   const addWork = (code: string) =>
-    edit(code)
-      .replace('async () => "the report"', "(lease) => test.work(lease.signal)")
-      .replace(/(buildReport|renderInvoice)\((record, )?lease\.signal\)/, "test.work(lease.signal)")
-      .concat("\nexport const test = { work: () => 0 };");
+    `${editText(code, ...edits, WORK_EDITS[name])}\nexport const test = { work: () => 0 };`;
   return runBlock<Module & { test: { work: Work } }>(page, name, fileURLToPath(folder), addWork);
 }
 
@@ -59,21 +70,23 @@ interface Route {
 const createRequest = () => new Request("http://127.0.0.1/api/report", { method: "POST" });
 
 it("the Vercel route responds with 504 if a loop stops at signal.aborted because its time is up", async () => {
-  const { POST, test } = await load<Route>(VERCEL, "route.ts", (code) =>
-    code.replace(/maxDuration = \d+/, "maxDuration = 8"),
-  );
+  const { POST, test } = await load<Route>(VERCEL, "route.ts", [
+    /maxDuration = \d+/,
+    "maxDuration = 8",
+  ]);
   test.work = vi.fn(loopUntilAborted);
   expect((await POST(createRequest())).status).toBe(504);
   expect(test.work).toHaveBeenCalledOnce();
   expect(await server.command("EXISTS", "lock:report:daily")).toBe(0);
 });
 
-it.each(["report-route.ts", "route.ts"])(
+it.each(["report-route.ts", "route.ts"] as const)(
   "Vercel's %s throws after a lost lock, even if another route has created the Redlock",
   async (name) => {
-    const { POST, test } = await load<Route>(VERCEL, name, (code) =>
-      code.replace(/let redlock.*/, "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);"),
-    );
+    const { POST, test } = await load<Route>(VERCEL, name, [
+      /let redlock.*/,
+      "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);",
+    ]);
     await expect.poll(async () => (await POST(createRequest())).status).toBe(200);
     test.work = loseLock;
     await expect(POST(createRequest())).rejects.toMatchObject({ code: "LEASE_LOST" });
@@ -105,19 +118,18 @@ it.each([
   expect(errors).toHaveBeenLastCalledWith("message", expect.objectContaining(error));
 });
 
-it.each(["report-lambda.ts", "lambda.ts"])(
+it.each<[keyof typeof WORK_EDITS, TextEdit]>([
+  ["report-lambda.ts", ["handler = async ()", "handler = async (event, context)"]],
+  // This one already takes `context`, but has a TTL of its own.
+  ["lambda.ts", ["ttlMs: 15_000, ", ""]],
+])(
   "with the advice for Managed Instances, hung work in %s loses its lock soon after the function's timeout",
-  async (name) => {
+  async (name, preparation) => {
     const page = readFileSync(new URL(`../../../../${LAMBDA}`, import.meta.url), "utf8");
     const [, advice] = /`(maxHoldMs: .*?)`/.exec(page)!;
     const { handler, test } = await load<{
       handler(event: SQSEvent, context: Context): Promise<unknown>;
-    }>(LAMBDA, name, (code) =>
-      code
-        .replace("handler = async ()", "handler = async (event, context)")
-        .replace("ttlMs: 15_000, ", "")
-        .replace('onLost: "throw"', `$&, ttlMs: 3_000, ${advice}`),
-    );
+    }>(LAMBDA, name, preparation, ['onLost: "throw"', `$&, ttlMs: 3_000, ${advice}`]);
     const event = { Records: [{ messageId: "message", body: "invoice" }] } as SQSEvent;
     const invoke = () => handler(event, { getRemainingTimeInMillis: () => 3_000 } as Context);
     const hang = vi.fn(() => new Promise(() => {}));

@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import { fileURLToPath } from "node:url";
 import type { Lease, Redlock } from "@redlatch/core";
-import { pollUntil, follow as replicate, startForwarder } from "@redlatch/test-servers";
+import { editText, pollUntil, follow as replicate, startForwarder } from "@redlatch/test-servers";
 import type { Redis } from "ioredis";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { cutReplicas, startPair, untilReplicated } from "../adapters/masters.ts";
@@ -19,7 +19,7 @@ const asPrinted: Edit = (code) => code;
 
 const withMinReplicas: Edit = (code) => {
   const [, node = ""] = /write `(ioredisNode.+?)`/.exec(SECTION) ?? [];
-  return code.replace("ioredisNode(redis)", node);
+  return editText(code, ["ioredisNode(redis)", node]);
 };
 
 let copies = 0;

@@ -1,15 +1,17 @@
 import { createInterface } from "node:readline";
-import { type RealServer, spawnScript, startServers } from "@redlatch/test-servers";
+import { editText, type RealServer, spawnScript, startServers } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { buildProgram } from "../../docs/run-block.ts";
 
 /** Makes a program of the guide's job. It prints the time of each run that it starts, does or skips for an overlap. */
 const program = await buildProgram("docs/guides/recipes.md", "scheduled-job.ts", (code) => {
-  const eachSecond = code
-    .replace('"* * * * *"', '"* * * * * *"')
-    .replace("try {", 'say("started", date); try {')
-    .replace("cleanUp(signal)", 'say("ran", date)')
-    .replace(/console\.warn\(.*\)/, 'say("overlap", date)');
+  const eachSecond = editText(
+    code,
+    ['"* * * * *"', '"* * * * * *"'],
+    ["try {", 'say("started", date); try {'],
+    ["cleanUp(signal)", 'say("ran", date)'],
+    [/console\.warn\(.*\)/, 'say("overlap", date)'],
+  );
   return `${eachSecond}
     import { Redis } from "ioredis";
     import { Redlock as Lock } from "redlatch";
