@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
-import { spawnScript, startServers } from "@redlatch/test-servers";
+import { editText, spawnScript, startServers } from "@redlatch/test-servers";
 import { Queue } from "bullmq";
 import { Redis } from "ioredis";
 import { expect, it, onTestFinished } from "vitest";
@@ -21,11 +21,13 @@ const program = await buildProgram(
   "docs/guides/recipes.md",
   "bullmq-worker.ts",
   (code) =>
-    code
-      .replace(/console\.log\(.*/, WORK)
-      .replace("ioredisNode(redis)", "ioredisNode(new Redis(process.env.LOCK_URL))")
+    editText(
+      code,
+      [/console\.log\(.*/, WORK],
+      ["ioredisNode(redis)", "ioredisNode(new Redis(process.env.LOCK_URL))"],
       // Like `instrument`, this listener turns Redlatch's own warning off.
-      .replace("const worker =", 'redlock.on("nodeFailed", () => {}); $&'),
+      ["const worker =", 'redlock.on("nodeFailed", () => {}); $&'],
+    ),
   fileURLToPath(new URL("../../.cache/docs/bullmq-delays", import.meta.url)),
 );
 
