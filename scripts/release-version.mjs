@@ -13,17 +13,19 @@ function readUpgradeSteps() {
     .filter((steps) => steps !== "");
 }
 
-function addToNewestVersion(steps) {
+function completeNewestVersion(steps) {
   const path = inRepository("CHANGELOG.md");
   const [title, newest, ...older] = readFileSync(path, "utf8").split(/^(?=## )/m);
-  const section = `${STEPS_HEADING}\n\n${steps.join("\n")}\n\n`;
-  writeFileSync(path, [title, newest, section, ...older].join(""));
+  // Prettier would add this empty line. It is turned off, because it would also reformat the older versions.
+  const changes = newest.replace(/\n+/, "\n\n");
+  const section = steps.length > 0 ? `${STEPS_HEADING}\n\n${steps.join("\n")}\n\n` : "";
+  writeFileSync(path, [title, changes, section, ...older].join(""));
 }
 
 await main(async () => {
   // `changeset version` deletes the changesets.
   const steps = readUpgradeSteps();
   const code = await run("changeset", ["version"], { cwd: root });
-  if (code === 0 && steps.length > 0) addToNewestVersion(steps);
+  if (code === 0) completeNewestVersion(steps);
   return code;
 });
