@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import {
@@ -10,6 +9,7 @@ import {
 } from "@redlatch/test-servers";
 import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
 import { beforeEach, expect, it, vi } from "vitest";
+import { readSection } from "../procedures/manual.ts";
 import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
 import { runBlock } from "./run-block.ts";
 
@@ -125,7 +125,7 @@ it.each<[keyof typeof WORK_EDITS, TextEdit]>([
 ])(
   "with the advice for Managed Instances, hung work in %s loses its lock soon after the function's timeout",
   async (name, preparation) => {
-    const page = readFileSync(new URL(`../../../../${LAMBDA}`, import.meta.url), "utf8");
+    const page = readSection("reference/limits.md", "Lambda Managed Instances");
     const [, advice] = /`(maxHoldMs: .*?)`/.exec(page)!;
     const { handler, test } = await load<{
       handler(event: SQSEvent, context: Context): Promise<unknown>;
