@@ -19,7 +19,7 @@ export interface RedlockModuleOptions extends RedlockOptions {
 export interface RedlockModuleAsyncOptions {
   /** Returns the options, or a promise of them. Its arguments are the providers in `inject`. */
   readonly useFactory: FactoryProvider<RedlockModuleOptions>["useFactory"];
-  /** The tokens of the providers that `useFactory` needs. */
+  /** The tokens of the providers that `useFactory` needs. They must not come from a module that has or injects a queue. */
   readonly inject?: FactoryProvider["inject"];
   /** The modules that export those providers, unless they are global. */
   readonly imports?: ModuleMetadata["imports"];

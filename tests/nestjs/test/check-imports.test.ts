@@ -3,7 +3,7 @@ import { ModulesContainer } from "@nestjs/core";
 import { RedlockModule } from "@redlatch/nestjs";
 import { memoryNode } from "@redlatch/testing";
 import { expect, it, vi } from "vitest";
-import { checkImports } from "../../../packages/nestjs/src/check-imports.ts";
+import { checkImports } from "../../../packages/nestjs/src/order/check-imports.ts";
 import { inMemory, start } from "./application.ts";
 
 // These classes have only what the check recognises of @nestjs/bullmq and @nestjs/bull. The packaging tier tests the

@@ -2,12 +2,12 @@ import "reflect-metadata";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as bull from "@nestjs/bull";
 import * as bullMq from "@nestjs/bullmq";
-import { Global, Module } from "@nestjs/common";
+import { Controller, Global, Inject, Module } from "@nestjs/common";
 import { NestFactory } from "@nestjs/core";
 import { Redis } from "ioredis";
 import { Redlock } from "redlatch";
 import { ioredisNode } from "redlatch/ioredis";
-import { RedlockModule } from "redlatch/nestjs";
+import { Locked, RedlockModule } from "redlatch/nestjs";
 import { isQueue } from "./layouts.mjs";
 
 const { hostname: host, port } = new URL(process.env.REDIS_URL);
@@ -43,23 +43,53 @@ export const LIBRARIES = {
   },
 };
 
+/** Defines a class that injects one token. For `Redlock`, it has a locked method instead. */
+function defineUser(token, via) {
+  class User {
+    async run() {}
+  }
+  const { prototype } = User;
+  if (token === Redlock)
+    Locked("user")(prototype, "run", Object.getOwnPropertyDescriptor(prototype, "run"));
+  else if (via === "property") Inject(token)(prototype, "dependency");
+  else Inject(token)(User, undefined, 0);
+  if (via === "controller") Controller()(User);
+  return User;
+}
+
 function buildModule(layout, parts) {
-  const build = (item) => (typeof item === "string" ? parts[item]() : buildModule(item, parts));
-  const { name, imports, dynamic } = layout;
+  if (typeof layout === "string") return parts[layout]();
+  const build = (item) => buildModule(item, parts);
+  const { name, imports, dynamic, injects = [], via } = layout;
   const importsQueue = [...imports, ...(dynamic ?? [])].some(isQueue);
-  const hasProcessor = layout.hasProcessor || (importsQueue && !layout.hasMovedProcessor);
+  const hasProcessor = layout.hasProcessor ?? importsQueue;
   const module = Object.defineProperty(class {}, "name", { value: name });
-  Module({ imports: imports.map(build), providers: hasProcessor ? [parts.processor] : [] })(module);
+  const users = injects.map((token) => defineUser(parts.toToken(token), via));
+  const providers = [{ provide: `${name}Service`, useValue: {} }];
+  if (via !== "controller") providers.push(...users);
+  if (hasProcessor) providers.push(parts.processor);
+  if (layout.isDatabase) providers.push(parts.pool);
+  const controllers = via === "controller" ? users : [];
+  Module({ imports: imports.map(build), providers, controllers, exports: [`${name}Service`] })(
+    module,
+  );
   if (layout.isGlobal) Global()(module);
   return dynamic ? { module, imports: dynamic.map(build) } : module;
 }
+
+const createContext = (root, options) => NestFactory.createApplicationContext(root, options);
 
 /**
  * Starts an application whose processor takes a lock for each job.
  *
  * @param hidesProcessor - Provides it in a way that the check does not recognise, to show what the check prevents.
+ * @param create - Creates and initialises the application from its root module and Nest's options.
  */
-export async function start(library, layout, { hidesProcessor = false } = {}) {
+export async function start(
+  library,
+  layout,
+  { hidesProcessor = false, create = createContext } = {},
+) {
   const name = crypto.randomUUID();
   const redlocks = [];
   const counts = { done: 0, failed: 0 };
@@ -87,8 +117,24 @@ export async function start(library, layout, { hidesProcessor = false } = {}) {
   }
   const hasStopped = () => (processor.worker ?? queue).closing !== undefined;
 
+  const sharedQueue = library.register(name);
+  const { imports = [], inject = [] } = layout.factory ?? {};
+  const tokens = {
+    queue: library.getQueueToken(name),
+    locks: Redlock,
+    registrar: library.BullRegistrar,
+  };
+  let isDatabaseOpen = true;
   const parts = {
-    locks: () => RedlockModule.forRootAsync({ useFactory }),
+    toToken: (token) => tokens[token] ?? token,
+    locks: () =>
+      RedlockModule.forRootAsync({
+        imports: imports.map((item) => buildModule(item, parts)),
+        inject: inject.map(parts.toToken),
+        useFactory,
+      }),
+    pool: { provide: "pool", useValue: { onApplicationShutdown: () => (isDatabaseOpen = false) } },
+    "shared queue": () => sharedQueue,
     queue: () => library.register(name),
     "global queue": () => ({ ...library.register(name), global: true }),
     "promised queue": async () => library.register(name),
@@ -96,8 +142,11 @@ export async function start(library, layout, { hidesProcessor = false } = {}) {
       ? { provide: "processor", useFactory: () => new Processor() }
       : { provide: "processor", useClass: Processor },
   };
-  const options = { logger: false, abortOnError: false };
-  const app = await NestFactory.createApplicationContext(buildModule(layout, parts), options);
+  const logged = [];
+  const keep = (level) => (message) => logged.push(`${level}: ${message}`);
+  const logger = { log() {}, warn: keep("warn"), error: keep("error") };
+  const app = await create(buildModule(layout, parts), { logger, abortOnError: false });
+  const loggedAtStart = logged.filter((line) => line.includes("RedlockModule"));
   redlocks.push(...app.get(Redlock, { each: true }));
 
   let processor;
@@ -111,5 +160,20 @@ export async function start(library, layout, { hidesProcessor = false } = {}) {
     await app.close();
     return counts;
   }
-  return { close: () => app.close(), closeWithBacklog };
+
+  /** Closes the application during locked work, and returns whether that work can still use the database. */
+  async function closeDuringWork() {
+    let closed;
+    const wasOpen = await redlocks[0].using(name, async () => {
+      // The module refuses a waiting call as soon as it begins to close.
+      const waiting = redlocks[0].acquire(name, { waitMs: 30_000 }).catch(() => {});
+      closed = app.close();
+      await waiting;
+      await sleep(50);
+      return isDatabaseOpen;
+    });
+    await closed;
+    return wasOpen;
+  }
+  return { loggedAtStart, close: () => app.close(), closeWithBacklog, closeDuringWork };
 }

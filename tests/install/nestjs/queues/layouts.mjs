@@ -1,6 +1,10 @@
-// A layout describes the modules of an application. An import is "locks", "queue", "global queue", "promised queue" or
-// another module. `imports` stand in the @Module() decorator, and `dynamic` are the imports of a dynamic module. The
-// processor belongs to the module that imports the queue.
+// A layout describes the modules of an application. An import is "locks", "queue", "global queue", "promised queue",
+// "shared queue" or another module. All imports of "shared queue" are the same module. `imports` stand in the @Module()
+// decorator, and `dynamic` are the imports of a dynamic module. The processor belongs to the module that imports the
+// queue, unless `hasProcessor` is false.
+//
+// A module `X` exports "XService". It `injects` such services, "queue", "locks" or "registrar". The root's `factory` has
+// the `imports` and `inject` of RedlockModule.
 
 const app = (imports, dynamic) => ({ name: "AppModule", imports, dynamic });
 const mail = (more) => ({ name: "MailModule", imports: ["queue"], ...more });
@@ -34,6 +38,99 @@ export const listLayouts = () =>
     [`${name}, queue before locks`, create((a, b) => [b, a])],
   ]);
 
+const worker = mail({ imports: ["shared queue"] });
+const producer = (name, more) => ({
+  name,
+  imports: ["shared queue"],
+  injects: ["queue"],
+  hasProcessor: false,
+  ...more,
+});
+const events = (more) => producer("Events", { isGlobal: true, ...more });
+const relay = producer("Relay");
+const usesRelay = { imports: [relay], injects: ["RelayService"] };
+const injecting = (imports, factory) => ({ ...app(imports), factory });
+const QUEUE = { imports: ["shared queue"], inject: ["queue"] };
+const database = (more) => ({
+  name: "Database",
+  imports: [],
+  isGlobal: true,
+  isDatabase: true,
+  ...more,
+});
+const billing = { name: "Billing", imports: [], isGlobal: true, injects: ["locks"] };
+const settings = { name: "Settings", imports: [], isGlobal: true };
+
+/** From Nest 12.8 on, these stop the queue after RedlockModule. In `@nestjs/bull`, the queue is also the worker. */
+export const LATE_QUEUE = {
+  "the factory injects the queue": injecting([database(), "locks", worker], QUEUE),
+  "the factory injects from a module that injects the queue": injecting(["locks", worker], {
+    imports: [relay, settings],
+    inject: ["SettingsService", "RelayService"],
+  }),
+  "the factory injects from a later global module": injecting(["locks", events(), worker], {
+    inject: ["EventsService"],
+  }),
+  "the factories of two imports inject the queue": injecting(["locks", core(), worker], QUEUE),
+  "an earlier global module injects the queue": app([events(), "locks", worker]),
+  "an earlier global module injects it into a property": app([
+    events({ via: "property" }),
+    "locks",
+    worker,
+  ]),
+  "an earlier global module injects it into a controller": app([
+    events({ via: "controller" }),
+    "locks",
+    worker,
+  ]),
+  "an earlier global module injects it through another module": app([
+    events(usesRelay),
+    "locks",
+    worker,
+  ]),
+  "an earlier global module has the processor": app([events({ hasProcessor: true }), "locks"]),
+  "the database injects the queue": app([events({ isDatabase: true }), "locks", worker]),
+  "both the factory and an earlier global module inject it": injecting(
+    [events(), "locks", worker],
+    QUEUE,
+  ),
+  "a global root injects the queue": producer("AppModule", {
+    imports: ["locks", "shared queue", worker],
+    isGlobal: true,
+  }),
+};
+
+/** These look similar, but stop the worker first. */
+export const EARLY_QUEUE = {
+  "a later global module injects the queue": app([database(), "locks", billing, events(), worker]),
+  "a later global module has the processor": app(["locks", events({ hasProcessor: true })]),
+  "a module that is not global injects the queue": app([database(), "locks", relay, worker]),
+  "an earlier global module injects the locks before the queue": app([
+    events({ injects: ["locks", "queue"] }),
+    "locks",
+    worker,
+  ]),
+  "an earlier global module registers the queue again": app([
+    events({ imports: ["queue"] }),
+    "locks",
+    worker,
+  ]),
+  "the factory injects settings": injecting([settings, "locks", worker], {
+    inject: ["SettingsService"],
+  }),
+  "the factory only imports the queue": injecting(["locks", worker], { imports: ["shared queue"] }),
+};
+
+/** The provider of `@nestjs/bullmq` that starts the workers is in the module that stops them. */
+export const INJECTED_REGISTRAR = injecting(["locks", worker], { inject: ["registrar"] });
+
+export const DATABASE_LAYOUTS = {
+  advised: app([database(), "locks", billing]),
+  afterRedlockModule: app(["locks", database()]),
+  afterLockingModule: app([billing, database(), "locks"]),
+  usesLocks: app([database({ injects: ["locks"] }), "locks"]),
+};
+
 export const isQueue = (item) => typeof item === "string" && item.endsWith("queue");
 
 /** Returns a copy of a layout without the imports that match. */
@@ -55,21 +152,43 @@ const listModules = (module) => [
 const PLACE =
   /put RedlockModule (first|last), directly in the imports of (?:the @Module\(\) decorator of (\w+)|the dynamic module \{ module: (\w+), imports \}), and import it nowhere else/;
 const PROCESSORS = /move the @Processor classes of (\w+) into a module that it imports/;
+const INJECT = /remove (.+?) from the inject option of RedlockModule/;
+const GLOBAL =
+  /make (\w+) non-global, and move what it exports into a global module that it imports/;
+const DATABASE =
+  /Only your database module should come before it, and that module must not use locks or queues/;
 
 /** Returns the layout of a user who has done exactly what the error says. */
 export function followAdvice(layout, message) {
-  const [, position, decorated, dynamic] = PLACE.exec(message) ?? [];
-  if (!position) throw new Error(`This error has no advice: ${message}`);
-  const changed = remove(layout, (item) => item === "locks");
+  if (!INJECT.test(message) && !PLACE.test(message))
+    throw new Error(`This error has no advice: ${message}`);
+  const changed = remove(layout, (item) => item === "locks" && PLACE.test(message));
   const find = (wanted) => listModules(changed).find(({ name }) => name === wanted);
 
+  const [, names] = INJECT.exec(message) ?? [];
+  if (names) {
+    const tokens = names
+      .replace(/BullQueue_[\w-]+/, "queue")
+      .replace("BullRegistrar", "registrar")
+      .split(", ");
+    const inject = changed.factory.inject.filter((token) => !tokens.includes(token));
+    changed.factory = { ...changed.factory, inject };
+  }
+  const [, global] = GLOBAL.exec(message) ?? [];
+  if (global) {
+    find(global).isGlobal = false;
+    find(global).imports.unshift(events());
+  }
   const [, parent] = PROCESSORS.exec(message) ?? [];
   if (parent) {
-    find(parent).hasMovedProcessor = true;
+    find(parent).hasProcessor = false;
     find(parent).imports.push({ name: "WorkerModule", imports: [], hasProcessor: true });
   }
+  const [, position, decorated, dynamic] = PLACE.exec(message) ?? [];
+  if (!position) return changed;
   const list = decorated ? find(decorated).imports : find(dynamic).dynamic;
-  if (position === "first") list.unshift("locks");
-  else list.push("locks");
+  if (position === "last") list.push("locks");
+  else if (list[0]?.isDatabase && DATABASE.test(message)) list.splice(0, 1, database(), "locks");
+  else list.unshift("locks");
   return changed;
 }

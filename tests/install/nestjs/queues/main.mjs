@@ -10,12 +10,18 @@ async function tryLayout(layout) {
   await (await start(library, remove(layout, isQueue))).close();
 
   const app = await start(library, layout).catch((error) => error);
-  if (!(app instanceof Error)) return { jobs: await app.closeWithBacklog() };
+  if (!(app instanceof Error))
+    return { logged: app.loggedAtStart, jobs: await app.closeWithBacklog() };
 
   const unchecked = await start(library, layout, { hidesProcessor: true });
   const jobsWithoutCheck = await unchecked.closeWithBacklog();
   const fixed = await start(library, followAdvice(layout, app.message));
-  return { refusal: app.message, jobsWithoutCheck, jobs: await fixed.closeWithBacklog() };
+  return {
+    refusal: app.message,
+    logged: fixed.loggedAtStart,
+    jobsWithoutCheck,
+    jobs: await fixed.closeWithBacklog(),
+  };
 }
 
 const results = [];

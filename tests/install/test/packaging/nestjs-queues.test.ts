@@ -5,7 +5,7 @@ import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
 import { run } from "../../src/run.ts";
 
-// RedlockModule's import order check reads internals, and is silent if they change. So these tests install the newest
+// RedlockModule's order checks read internals, and are silent if they change. So these tests install the newest
 // packages of each version, without a lockfile.
 
 const archive = inject("archive");
@@ -19,10 +19,20 @@ interface Jobs {
 /** What nestjs/queues/main.mjs says of a layout. After a refusal, `jobs` are those of a user who follows its advice. */
 interface Result {
   readonly name: string;
+  readonly logged: readonly string[];
   readonly jobs: Jobs;
   readonly refusal?: string;
   readonly jobsWithoutCheck?: Jobs;
 }
+
+/** What nestjs/queues/injections.mjs says of a layout. `fixed` is the result of following a logged error's advice. */
+interface InjectionResult extends Result {
+  readonly kind: "late queue" | "early queue" | "late registrar";
+  readonly fixed?: Pick<Result, "logged" | "jobs">;
+}
+
+const isHarmless = ({ logged, jobs }: Pick<Result, "logged" | "jobs">) =>
+  logged.length === 0 && jobs.failed === 0 && jobs.done > 0;
 
 const BOTH = ["@nestjs/bullmq", "@nestjs/bull"];
 
@@ -31,6 +41,8 @@ const VERSIONS = [
   { nest: "10", queues: "10.1", bullmq: "5", libraries: ["@nestjs/bullmq"] },
   { nest: "10", queues: "10", bullmq: "5", libraries: BOTH },
   { nest: "11", queues: "11", bullmq: "5", libraries: BOTH },
+  // This is the last version that orders modules only by their imports.
+  { nest: "12.7", queues: "12", bullmq: "6", libraries: BOTH },
   { nest: "12", queues: "12", bullmq: "6", libraries: BOTH },
 ];
 
@@ -42,7 +54,12 @@ if (!VERSIONS.some(({ nest }) => latest.startsWith(`${nest}.`))) {
 describe.each(VERSIONS)(
   "Nest $nest, queue modules $queues",
   ({ nest, queues, bullmq, libraries }) => {
+    const followsInjections = nest === "12" || nest === "latest";
     let project: string;
+
+    async function runProgram<Output>(...args: string[]): Promise<Output> {
+      return JSON.parse(await run(project, process.execPath, args, { REDIS_URL: server().url }));
+    }
 
     beforeAll(async () => {
       project = createFolder();
@@ -52,6 +69,9 @@ describe.each(VERSIONS)(
         "add",
         archive,
         ...[`@nestjs/common@${nest}`, `@nestjs/core@${nest}`, "reflect-metadata", "rxjs@7"],
+        ...(followsInjections ? ["microservices", "platform-express", "testing"] : []).map(
+          (name) => `@nestjs/${name}@${nest}`,
+        ),
         ...BOTH.map((library) => `${library}@${queues}`),
         ...["bull", `bullmq@${bullmq}`, "ioredis"],
       ]);
@@ -60,12 +80,9 @@ describe.each(VERSIONS)(
     it.each(libraries)(
       "with %s, exactly the imports that would fail jobs are refused, and the error's advice fixes them",
       async (library) => {
-        const env = { REDIS_URL: server().url };
-        const results: Result[] = JSON.parse(
-          await run(project, process.execPath, ["main.mjs", library], env),
-        );
+        const results = await runProgram<Result[]>("main.mjs", library);
         const refused = results.filter(({ refusal }) => refusal);
-        expect(results.filter(({ jobs }) => jobs.failed > 0 || jobs.done === 0)).toEqual([]);
+        expect(results.filter((result) => !isHarmless(result))).toEqual([]);
         expect(refused.filter(({ jobsWithoutCheck }) => jobsWithoutCheck!.failed === 0)).toEqual(
           [],
         );
@@ -73,5 +90,53 @@ describe.each(VERSIONS)(
         expect(refused.length).toBeLessThan(results.length);
       },
     );
+
+    it.each(libraries)(
+      "with %s, exactly the injections that fail jobs log one error, and the error's advice fixes them",
+      async (library) => {
+        const isBull = library === "@nestjs/bull";
+        const flags = !isBull && nest !== "10" ? ["--registrar"] : [];
+        const results = await runProgram<InjectionResult[]>("injections.mjs", library, ...flags);
+        const lateKind = isBull ? "late queue" : "late registrar";
+        for (const result of results) {
+          const description = JSON.stringify(result);
+          if (followsInjections && result.kind === lateKind) {
+            expect(result.refusal, description).toBeUndefined();
+            expect(result.logged, description).toEqual([
+              expect.stringMatching(/^error: RedlockModule will shut down before the workers/),
+            ]);
+            expect(result.jobs.failed, description).toBeGreaterThan(0);
+            expect(isHarmless(result.fixed!), description).toBe(true);
+          } else {
+            expect(isHarmless(result), description).toBe(true);
+          }
+        }
+      },
+    );
+
+    // The guide says that no order keeps the database open on Nest 10.
+    if (nest !== "10") {
+      it("the guide's order keeps the database open for running work, and other orders close it", async () => {
+        expect(await runProgram("database.mjs")).toEqual({
+          advised: true,
+          afterRedlockModule: false,
+          afterLockingModule: !followsInjections,
+          usesLocks: !followsInjections,
+        });
+      });
+    }
+
+    if (followsInjections) {
+      it("each kind of application logs the error once, unless a test overrides Redlock", async () => {
+        expect(await runProgram("ways-to-start.mjs")).toEqual({
+          context: 1,
+          http: 1,
+          microservice: 1,
+          instrumented: 1,
+          test: 1,
+          overridden: 0,
+        });
+      });
+    }
   },
 );

@@ -1,0 +1,58 @@
+import { ModulesContainer } from "@nestjs/core";
+import { RedlockModule } from "@redlatch/nestjs";
+import { memoryNode } from "@redlatch/testing";
+import { expect, it } from "vitest";
+import { start } from "./application.ts";
+
+// These tests run on Nest 11, so they give its modules the priorities of Nest 12.8. The packaging tier tests the real
+// version, in tests/install/test/packaging/nestjs-queues.test.ts.
+
+class Consumer {}
+Reflect.defineMetadata("bull:module_queue", { name: "mail" }, Consumer);
+
+const QUEUE = "BullQueue_mail";
+const SENDER = Symbol("sender");
+
+/** Starts an application whose factory injects a queue, and returns its errors. `changes` apply to the queue's module. */
+async function startInjecting(changes: PropertyDescriptorMap): Promise<string[]> {
+  class QueueModule {}
+  const providers = [
+    { provide: QUEUE, useValue: {} },
+    { provide: SENDER, useValue: {} },
+  ];
+  const locks = RedlockModule.forRootAsync({
+    imports: [{ module: QueueModule, providers, exports: [SENDER] }],
+    inject: [ModulesContainer, SENDER, { token: "missing", optional: true }],
+    useFactory(modules: ModulesContainer) {
+      for (const module of modules.values()) {
+        Reflect.set(module, "hooksPriority", module.isGlobal ? 1 : 0);
+        if (module.metatype === QueueModule) Object.defineProperties(module, changes);
+      }
+      return { nodes: [memoryNode()] };
+    },
+  });
+  const { redlock, logged } = await start({ imports: [locks], providers: [Consumer] });
+  expect(await redlock.using("a", () => "locked")).toBe("locked");
+  return logged.filter((line) => line.startsWith("error"));
+}
+
+const STARTS_FIRST = { hooksPriority: { value: 2 } };
+
+it("an application whose queue starts before the module logs what to remove, and starts", async () => {
+  expect(await startInjecting(STARTS_FIRST)).toEqual([
+    "error: RedlockModule will shut down before the workers of BullModule, so their jobs will fail: remove Symbol(sender) from the inject option of RedlockModule, which must not depend on a queue, even through another module",
+  ]);
+});
+
+it("an application whose queue starts after the module logs no error", async () => {
+  expect(await startInjecting({})).toEqual([]);
+});
+
+it("the check of the final order is silent if a version of Nest has other internals", async () => {
+  const hooksPriority = {
+    get() {
+      throw new Error("not available");
+    },
+  };
+  expect(await startInjecting({ hooksPriority })).toEqual([]);
+});
