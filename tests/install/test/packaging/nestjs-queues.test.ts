@@ -103,7 +103,7 @@ describe.each(VERSIONS)(
           if (followsInjections && result.kind === lateKind) {
             expect(result.refusal, description).toBeUndefined();
             expect(result.logged, description).toEqual([
-              expect.stringMatching(/^error: RedlockModule will shut down before the workers/),
+              expect.stringMatching(/^RedlockModule will shut down before the workers/),
             ]);
             expect(result.jobs.failed, description).toBeGreaterThan(0);
             expect(isHarmless(result.fixed!), description).toBe(true);
