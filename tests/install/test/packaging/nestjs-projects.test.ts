@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
-import { freePort, startServers } from "@redlatch/test-servers";
+import { editText, freePort, startServers } from "@redlatch/test-servers";
 import { beforeAll, describe, expect, inject, it, onTestFinished } from "vitest";
 import { node, thisNode } from "../../../runtimes/src/runtimes.ts";
 import { readProgram } from "../../src/documents.ts";
@@ -71,7 +71,8 @@ async function createNestProject(setup: Setup): Promise<string> {
   ];
   await run(project, manager, ["add", ...packages], env);
   for (const [file, code] of Object.entries(listSources(setup))) {
-    const adapted = setup.type === "cjs" ? code.replaceAll('.js";', '";') : code;
+    const adapted =
+      setup.type === "cjs" && code.includes('.js";') ? editText(code, [/\.js";/g, '";']) : code;
     writeFileSync(join(project, "src", file), adapted);
   }
   return project;
@@ -90,12 +91,11 @@ function listSources({ platform, client }: Setup): Record<string, string> {
   return {
     ...Object.fromEntries([...ours, ...unchanged.map((file) => [file, readBlock(file)])]),
     "adapter.ts": `export { ${platform}Adapter as Adapter } from "@nestjs/platform-${platform.toLowerCase()}";`,
-    "cleanup.service.ts": readBlock("cleanup.service.ts")
-      .replace("EVERY_MINUTE", "EVERY_SECOND")
-      .replace(
-        /\/\/ Do your work.*/,
-        'console.log("Cleaning under", currentLease().resources[0]);',
-      ),
+    "cleanup.service.ts": editText(
+      readBlock("cleanup.service.ts"),
+      ["EVERY_MINUTE", "EVERY_SECOND"],
+      [/\/\/ Do your work.*/, 'console.log("Cleaning under", currentLease().resources[0]);'],
+    ),
     "locks.ts":
       client === "redis"
         ? readBlock("with-node-redis.ts")
