@@ -56,9 +56,9 @@ export interface Driver extends IoredisClient {
   /** Of a Cluster: by slot, the address of its master first. Undocumented. Without it `minReplicas` is refused. */
   readonly slots?: readonly (readonly string[] | undefined)[];
   /**
-   * Undocumented, so only socket.ts uses it. Without it commands are not batched into one write, the connection keeps
-   * the process alive until the client closes, and ioredis can crash the process if it is closed during a TLS handshake
-   * that fails.
+   * Undocumented, so only the files in `sockets` use it. Without it commands are not batched into one write, the
+   * connection keeps the process alive until the client closes, and ioredis can crash the process if it is closed during
+   * a TLS handshake that fails.
    */
   readonly stream?: Socket;
   /**
@@ -72,16 +72,16 @@ export interface Driver extends IoredisClient {
      */
     readonly sentinelIterator?: { readonly sentinels?: readonly Address[] };
     /**
-     * The connections that listen to Sentinels. Undocumented, so only socket.ts uses it. Without it ioredis 5 and
-     * iovalkey can crash the process when they reconnect to a Sentinel that fails.
+     * The connections that listen to Sentinels. Undocumented, so only sockets/sentinels.ts reads it. Without it
+     * ioredis 5 and iovalkey can crash the process when they reconnect to a Sentinel that fails.
      */
     readonly failoverDetector?: {
       readonly sentinels?: readonly { readonly client: Driver }[];
     } | null;
   };
   /**
-   * Of a Cluster: its connection for subscriptions. Undocumented, so only socket.ts reads it. Without it that
-   * connection keeps the process alive until it closes, and has the default keep-alive of ioredis 5.
+   * Of a Cluster: its connection for subscriptions. Undocumented, so only the files in `sockets` read it. Without it
+   * that connection keeps the process alive until it closes, and has the default keep-alive of ioredis 5.
    */
   readonly subscriber?: { getInstance?(): Driver | null };
   /** Undocumented, so only supervise.ts reads it. Without it there is no warning about `select()`. */

@@ -3,7 +3,8 @@ import type { Command } from "@redlatch/core";
 import { markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
 import type { Driver } from "./client.ts";
-import { passKeepAliveToSubscriber, unrefSubscriber } from "./socket.ts";
+import { passKeepAliveToSubscriber } from "./sockets/keep-alive.ts";
+import { unrefSubscriber } from "./sockets/unref.ts";
 
 /** Sends commands through a Cluster, which follows redirections, or straight to one of its masters. */
 export function routeCluster(

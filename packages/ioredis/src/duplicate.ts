@@ -1,5 +1,5 @@
 import type { Address, Driver, Endpoint } from "./client.ts";
-import { chooseKeepAlive } from "./keep-alive.ts";
+import { chooseKeepAlive } from "./sockets/keep-alive.ts";
 
 /**
  * Longer than a DNS lookup whose first name server is dead, which takes 5 seconds. With much more, processes would end
