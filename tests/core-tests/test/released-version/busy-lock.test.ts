@@ -26,8 +26,11 @@ const KINDS: Record<string, (core: Core, redlock: current.Redlock, work: Work) =
   "a semaphore": (core, redlock, work) => new core.Semaphore(redlock, "api", 1).using(work),
 };
 
-// The release added-semaphores has no line, and added-once has other names for some lines.
-describe.each(withNewest("added-semaphores", "added-once"))("beside %s", (release) => {
+// The release added-semaphores has no line, added-once has other names for some lines, and added-ticket-gap changed the
+// numbers of tickets.
+const LINE_RELEASES = withNewest("added-semaphores", "added-once", "added-ticket-gap");
+
+describe.each(LINE_RELEASES)("beside %s", (release) => {
   it.each(Object.entries(KINDS))(
     "no call of either version times out for %s at 70 percent load",
     async (_, using) => {
@@ -56,7 +59,7 @@ describe.each(withNewest("added-semaphores", "added-once"))("beside %s", (releas
   );
 });
 
-describe.each(withNewest("renamed-lines"))("beside %s", (release) => {
+describe.each(withNewest("renamed-lines", "added-ticket-gap"))("beside %s", (release) => {
   // Versions that name a line differently stand in two lines, and the pollers of one of them starve.
   it.each(["", "app:", "{app}:"])(
     "lines and channels keep their names with the client's prefix %j",

@@ -42,6 +42,10 @@ const COMMITS = {
   "added-second-retry": "86dacdd3557762a20f8052c6e2c2f1ec2f0a1cb2",
   /** Version 0.7.4: a gap between tickets, so that a later batch of calls stays behind an earlier one. */
   "added-ticket-gap": "075d5c93f0bd8ace2397ba41ebb5ff0f86b7f22f",
+  /** Version 0.7.5: messages that name the fixes for ACLs on Redis 6 and for `forwardRef` in NestJS. */
+  "named-two-fixes": "5bd6ee3208ec39661ad4d5ed1e60975778f2eff5",
+  /** Version 0.7.6: spans of acquisitions that are dated by the wall clock. */
+  "dated-spans": "3f591180e42cfe5d44eb67753c17d65b223f88a5",
 };
 
 export type Release = keyof typeof COMMITS;
