@@ -132,7 +132,8 @@ const findOwner = (type, member) =>
 function nameType(declaration) {
   const names = [];
   for (let node = declaration; node; node = node.parent) {
-    if (node.name?.text && !ts.isParameter(node)) names.unshift(node.name.text);
+    if (ts.isConstructorDeclaration(node)) names.unshift("constructor");
+    else if (node.name?.text && !ts.isParameter(node)) names.unshift(node.name.text);
   }
   return `${findPackage(declaration)} ${names.join(".")}`;
 }

@@ -78,13 +78,18 @@ it("renewing the record after a rename fails and leaves the record as it is", ()
   expect(read(RECORD)).toBe(before);
 });
 
-it("a member is missed even if a type of the same name in another file has it", () => {
+it("a member counts as gone even if a type of the same name in another file has it", () => {
   append("packages/core/src/index.ts", "interface LocalQueue { stepBack(): void }");
   replace("packages/core/src/waiting", /\bstepBack\b/g, "retreat");
   expect(run()).toMatchObject({ status: 1, members: ["core LocalQueue.stepBack"] });
 });
 
-it("a member that becomes static is missed", () => {
+it("a member counts as gone even if an option of its constructor has the same name", () => {
+  replace("packages/core/src/base/errors.ts", /readonly owner:/, "readonly holder:");
+  expect(run()).toMatchObject({ status: 1, members: ["core ResourceHeldError.owner"] });
+});
+
+it("a member that becomes static counts as gone", () => {
   replace("packages/core/src", /^ {2}stepBack\(/m, "  static stepBack(");
   expect(run()).toMatchObject({ status: 1, members: ["core LocalQueue.stepBack"] });
 });
