@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { STEPS_HEADING, splitChangeset } from "./changelog.mjs";
-import { main, run } from "./command.mjs";
+import { Failure, main, run } from "./command.mjs";
 import { inRepository, root } from "./repository.mjs";
 
 // Runs `changeset version`, which can only list changes, and adds the changesets' upgrade steps to the new version.
@@ -9,8 +9,20 @@ function readUpgradeSteps() {
   return readdirSync(inRepository(".changeset"))
     .filter((file) => file.endsWith(".md"))
     .sort()
-    .map((file) => splitChangeset(readFileSync(inRepository(".changeset", file), "utf8")).steps)
+    .map(readStepsOfChangeset)
     .filter((steps) => steps !== "");
+}
+
+function readStepsOfChangeset(file) {
+  const { change, steps } = splitChangeset(readFileSync(inRepository(".changeset", file), "utf8"));
+  const hasOtherHeading = /^#+ /m.test(change);
+  const isList = steps === "" || steps.startsWith("- ");
+  if (hasOtherHeading || !isList) {
+    throw new Failure(
+      `In .changeset/${file}, the only heading must be "${STEPS_HEADING}", and a list must follow it. See "Changesets" in CONTRIBUTING.md.`,
+    );
+  }
+  return steps;
 }
 
 function completeNewestVersion(steps) {

@@ -8,7 +8,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { copyRepository, published, readJson, repository, version } from "../src/repository.ts";
 import { run } from "../src/run.ts";
 
@@ -75,6 +75,20 @@ it("a release lists its changes and then their upgrade steps, and leaves older v
 `);
   expect([title, ...older].join("")).toBe(readText(repository, "CHANGELOG.md"));
 });
+
+it.each(["### Upgrade step\n\n- Do this.", "### Upgrade steps\n\nDo this."])(
+  "a release refuses a changeset whose steps it would misplace: %j",
+  async (text) => {
+    const file = join(copy, ".changeset/wrong.md");
+    writeFileSync(file, `---\n"redlatch": patch\n---\n\nA change.\n\n${text}\n`);
+    onTestFinished(() => rmSync(file));
+    const changelog = readText(copy, "CHANGELOG.md");
+    await expect(run(copy, "npm", ["run", "release:version"])).rejects.toThrow(
+      "wrong.md, the only heading",
+    );
+    expect(readText(copy, "CHANGELOG.md")).toBe(changelog);
+  },
+);
 
 it("the commit of a release passes the checks of format and lint", () => {
   expect(lintError).toBeUndefined();
