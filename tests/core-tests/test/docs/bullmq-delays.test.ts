@@ -104,10 +104,17 @@ it("the BullMQ recipe logs why it delays a job if Redis refuses its lock for goo
   await expect.poll(readLog).toContainEqual(expect.stringMatching(`job ${id} .*NOPERM`));
 });
 
-it("the BullMQ recipe logs a lock that never becomes free, but not each return to the queue", async () => {
+it("the BullMQ recipe keeps logging a lock that never becomes free, but not each job that returns to the queue", async () => {
   const { queue, other, readLog } = await setUp(1);
   await other.acquire("customer:ann");
-  const { id } = await queue.add("charge", { customer: "ann" });
-  await expect.poll(readLog).toContainEqual(expect.stringMatching(`job ${id} .*"customer:ann"`));
-  expect((await queue.getJob(id!))?.attemptsStarted).toBeGreaterThanOrEqual(5);
+  const startMs = performance.now();
+  // So many that no job starts a second time during this test.
+  const backlog = Array.from({ length: 500 }, () => ({
+    name: "charge",
+    data: { customer: "ann" },
+  }));
+  await queue.addBulk(backlog);
+  await expect.poll(() => readLog().length).toBeGreaterThan(1);
+  expect(readLog().length).toBeLessThanOrEqual(1 + (performance.now() - startMs) / 10_000);
+  for (const line of readLog()) expect(line).toMatch(/job \d+ is delayed: "customer:ann"/);
 });
