@@ -1,7 +1,60 @@
+import { dependsOn, listInjected } from "./dependencies.ts";
 import { isOwn, type Module, type Position } from "./modules.ts";
 
+/** Says how to fix an application that `checkImports` refuses, because the workers of `tooLate` would stop too late. */
+export function adviseAfterRefusal(
+  modules: readonly Module[],
+  tooLate: readonly Module[],
+  position: Position,
+): string {
+  const root = findRoot(modules, tooLate);
+  const move = adviseMove(root, position);
+  // The root module shuts down after all of its imports.
+  return tooLate.includes(root)
+    ? `move the @Processor classes of ${root.name} into a module that it imports. Then ${move}`
+    : move;
+}
+
+/** Says how to fix an application in which injections make RedlockModule shut down before one of the workers' `owners`. */
+export function adviseAfterStart(modules: readonly Module[], owners: readonly Module[]): string {
+  return [...adviseOnFactory(modules, owners), ...adviseOnImports(modules, owners)].join(". Then ");
+}
+
+/** No order of imports helps if the module's own factory depends on a worker. */
+function adviseOnFactory(modules: readonly Module[], owners: readonly Module[]): string[] {
+  const injected = modules
+    .filter(isOwn)
+    .flatMap(listInjected)
+    .filter(({ host }) => dependsOn(host, owners));
+  if (injected.length === 0) return [];
+  return [
+    `remove ${listNames(injected)} from the inject option of RedlockModule, which must not depend on a queue, even through another module`,
+  ];
+}
+
+function adviseOnImports(modules: readonly Module[], owners: readonly Module[]): string[] {
+  const earlier = modules
+    .slice(0, modules.findLastIndex(isOwn))
+    .filter((module) => module.isGlobal && dependsOn(module, owners));
+  if (earlier.length === 0) return [];
+
+  const root = findRoot(modules);
+  const move = `${adviseMove(root, "first")}. These earlier global modules depend on a queue: ${listNames(earlier)}`;
+  // No import can come before the root module, or before a wrapper around it.
+  const parents = earlier.filter((module) => modules.indexOf(module) <= modules.indexOf(root));
+  if (parents.length === 0) return [move];
+  return [
+    `make ${listNames(parents)} non-global, and move what it exports into a global module that it imports`,
+    move,
+  ];
+}
+
+/** The name of a provider can be a symbol. */
+const listNames = (items: readonly { name: unknown }[]): string =>
+  [...new Set(items.map(({ name }) => String(name)))].join(", ");
+
 /** Says where RedlockModule must be imported to shut down after all workers. */
-export function adviseMove(root: Module, position: Position): string {
+function adviseMove(root: Module, position: Position): string {
   // A database module that shut down before ours would fail the work that is still running.
   const exception =
     position === "first"
@@ -11,7 +64,7 @@ export function adviseMove(root: Module, position: Position): string {
 }
 
 /** Finds the root module, but skips a wrapper with a single import, such as the root of a testing module. */
-export function findRoot(modules: readonly Module[], tooLate: readonly Module[] = []): Module {
+function findRoot(modules: readonly Module[], tooLate: readonly Module[] = []): Module {
   // The first module is Nest's own. A module is followed by its first import.
   const [, ...candidates] = modules;
   return candidates.find((module, index) => {

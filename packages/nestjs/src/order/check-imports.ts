@@ -1,5 +1,5 @@
 import type { ModulesContainer } from "@nestjs/core";
-import { adviseMove, findRoot } from "./advice.ts";
+import { adviseAfterRefusal } from "./advice.ts";
 import { isOwn, listLaterModules, type Module, type Position } from "./modules.ts";
 import { findWorkerOwners } from "./worker-owners.ts";
 
@@ -26,16 +26,10 @@ function findFix(modules: readonly Module[]): string | undefined {
   if (!position) return undefined;
 
   const startOrder = modules.toSorted((a, b) => b.distance - a.distance);
-  const later = listLaterModules(startOrder, position);
+  const shutdownOrder = position === "first" ? startOrder.toReversed() : startOrder;
+  const later = listLaterModules(shutdownOrder);
   const tooLate = findWorkerOwners(modules).filter((module) => later.includes(module));
-  if (tooLate.length === 0) return undefined;
-
-  const root = findRoot(modules, tooLate);
-  const move = adviseMove(root, position);
-  // The root module shuts down after all of its imports.
-  return tooLate.includes(root)
-    ? `move the @Processor classes of ${root.name} into a module that it imports. Then ${move}`
-    : move;
+  return tooLate.length > 0 ? adviseAfterRefusal(modules, tooLate, position) : undefined;
 }
 
 /**

@@ -1,8 +1,7 @@
 import { Logger, type OnModuleInit } from "@nestjs/common";
 import type { ModulesContainer } from "@nestjs/core";
-import { adviseMove, findRoot } from "./advice.ts";
-import { dependsOn, listInjected } from "./dependencies.ts";
-import { isOwn, listLaterModules, type Module } from "./modules.ts";
+import { adviseAfterStart } from "./advice.ts";
+import { listLaterModules, type Module } from "./modules.ts";
 import { findWorkerOwners } from "./worker-owners.ts";
 
 /** An application that imports RedlockModule twice gets only one error. */
@@ -46,45 +45,11 @@ function findFix(modules: readonly Module[]): string | undefined {
   const startOrder = modules.toSorted(
     (a, b) => readPriority(b) - readPriority(a) || b.distance - a.distance,
   );
-  const later = listLaterModules(startOrder, "first");
+  const shutdownOrder = startOrder.toReversed();
+  const later = listLaterModules(shutdownOrder);
   const owners = findWorkerOwners(modules, { onlyLastQueue: true });
   if (!owners.some((module) => later.includes(module))) return undefined;
 
   // One cause can hide another, and a change of the imports can move a worker to another registration of its queue.
-  const allOwners = findWorkerOwners(modules);
-  const steps = [...adviseOnFactory(modules, allOwners), ...adviseOnImports(modules, allOwners)];
-  return steps.join(". Then ");
+  return adviseAfterStart(modules, findWorkerOwners(modules));
 }
-
-/** No order of imports helps if the module's own factory depends on a worker. */
-function adviseOnFactory(modules: readonly Module[], owners: readonly Module[]): string[] {
-  const injected = modules
-    .filter(isOwn)
-    .flatMap(listInjected)
-    .filter(({ host }) => dependsOn(host, owners));
-  if (injected.length === 0) return [];
-  return [
-    `remove ${listNames(injected)} from the inject option of RedlockModule, which must not depend on a queue, even through another module`,
-  ];
-}
-
-function adviseOnImports(modules: readonly Module[], owners: readonly Module[]): string[] {
-  const earlier = modules
-    .slice(0, modules.findLastIndex(isOwn))
-    .filter((module) => module.isGlobal && dependsOn(module, owners));
-  if (earlier.length === 0) return [];
-
-  const root = findRoot(modules);
-  const move = `${adviseMove(root, "first")}. These earlier global modules depend on a queue: ${listNames(earlier)}`;
-  // No import can come before the root module, or before a wrapper around it.
-  const parents = earlier.filter((module) => modules.indexOf(module) <= modules.indexOf(root));
-  if (parents.length === 0) return [move];
-  return [
-    `make ${listNames(parents)} non-global, and move what it exports into a global module that it imports`,
-    move,
-  ];
-}
-
-/** The name of a provider can be a symbol. */
-const listNames = (items: readonly { name: unknown }[]): string =>
-  [...new Set(items.map(({ name }) => String(name)))].join(", ");

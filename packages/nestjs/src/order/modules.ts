@@ -8,13 +8,12 @@ import { RedlockLifecycle } from "../lifecycle.ts";
 export type Module = NonNullable<ReturnType<ModulesContainer["get"]>>;
 export type Provider = NonNullable<ReturnType<Module["providers"]["get"]>>;
 
-/** Where RedlockModule shuts down after the other imports of its parent. */
+/** The place in a list of imports that makes RedlockModule shut down after the other modules in that list. */
 export type Position = "first" | "last";
 
 export const isOwn = (module: Module): boolean => module.providers.has(RedlockLifecycle);
 
 /** Lists the modules that shut down after a RedlockModule. */
-export function listLaterModules(startOrder: readonly Module[], position: Position): Module[] {
-  const shutdownOrder = position === "first" ? startOrder.toReversed() : startOrder;
+export function listLaterModules(shutdownOrder: readonly Module[]): Module[] {
   return shutdownOrder.slice(shutdownOrder.findIndex(isOwn) + 1);
 }

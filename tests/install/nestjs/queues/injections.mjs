@@ -6,23 +6,26 @@ import { EARLY_QUEUE, followAdvice, INJECTED_REGISTRAR, LATE_QUEUE } from "./lay
 
 const library = LIBRARIES[process.argv[2]];
 
-async function tryLayout(layout) {
+/** Starts a layout. If it is refused, starts the layout that the refusal advises instead. */
+async function startDespiteRefusal(layout) {
   const app = await start(library, layout).catch((error) => error);
-  if (app instanceof Error)
-    return { refusal: app.message, ...(await tryStarting(followAdvice(layout, app.message))) };
-  return observe(app, layout);
+  if (!(app instanceof Error)) return { app, layout };
+  const advised = followAdvice(layout, app.message);
+  return { app: await start(library, advised), layout: advised, refusal: app.message };
 }
 
-const tryStarting = async (layout) => observe(await start(library, layout), layout);
+async function closeAndReport(app) {
+  return { logged: app.loggedAtStart, jobs: await app.closeWithBacklog() };
+}
 
-async function observe(app, layout) {
-  const result = { logged: app.loggedAtStart, jobs: await app.closeWithBacklog() };
+async function tryLayout(original) {
+  const { app, layout, refusal } = await startDespiteRefusal(original);
+  const result = { refusal, ...(await closeAndReport(app)) };
   if (result.logged.length === 0) return result;
-  const fixed = await start(library, followAdvice(layout, result.logged[0]));
-  return {
-    ...result,
-    fixed: { logged: fixed.loggedAtStart, jobs: await fixed.closeWithBacklog() },
-  };
+
+  const advised = followAdvice(layout, result.logged[0]);
+  const fixed = await closeAndReport(await start(library, advised));
+  return { ...result, fixed };
 }
 
 const layouts = [
