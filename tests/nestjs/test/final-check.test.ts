@@ -44,6 +44,45 @@ it("an application whose queue starts before the module logs what to remove, and
   ]);
 });
 
+it("the error names what an earlier global module injects from a module that depends on a queue", async () => {
+  class QueueModule {}
+  class CommonModule {}
+  class DatabaseModule {}
+  const provide = (token: string | symbol, ...inject: (string | symbol)[]) => ({
+    provide: token,
+    inject,
+    useFactory: () => ({}),
+  });
+  const queue = { module: QueueModule, providers: [provide(QUEUE)], exports: [QUEUE] };
+  const common = {
+    module: CommonModule,
+    global: true,
+    imports: [queue],
+    providers: [provide("producer", QUEUE), provide(SENDER)],
+    exports: [SENDER],
+  };
+  const database = {
+    module: DatabaseModule,
+    global: true,
+    providers: [provide("options", SENDER), provide("pool", "options", SENDER)],
+  };
+  const locks = RedlockModule.forRootAsync({
+    inject: [ModulesContainer],
+    useFactory(modules: ModulesContainer) {
+      for (const module of modules.values()) {
+        Reflect.set(module, "hooksPriority", module.metatype === QueueModule ? 1 : 0);
+      }
+      return { nodes: [memoryNode()] };
+    },
+  });
+  const { logged } = await start({ imports: [database, locks, common], providers: [Consumer] });
+  expect(logged.filter((line) => line.startsWith("error"))).toEqual([
+    expect.stringMatching(
+      /depend on a queue: DatabaseModule \(injects Symbol\(sender\) from CommonModule\)$/,
+    ),
+  ]);
+});
+
 it("an application whose queue starts after the module logs no error", async () => {
   expect(await startInjecting({})).toEqual([]);
 });

@@ -15,7 +15,7 @@ export function adviseAfterRefusal(
     : move;
 }
 
-/** Says how to fix an application in which injections make RedlockModule shut down before one of the workers' `owners`. */
+/** Says how to fix an application whose injections make RedlockModule shut down before the workers of `owners`. */
 export function adviseAfterStart(modules: readonly Module[], owners: readonly Module[]): string {
   return [...adviseOnFactory(modules, owners), ...adviseOnImports(modules, owners)].join(". Then ");
 }
@@ -39,7 +39,8 @@ function adviseOnImports(modules: readonly Module[], owners: readonly Module[]):
   if (earlier.length === 0) return [];
 
   const root = findRoot(modules);
-  const move = `${adviseMove(root, "first")}. These earlier global modules depend on a queue: ${listNames(earlier)}`;
+  const causes = earlier.map((module) => describeDependency(module, owners));
+  const move = `${adviseMove(root, "first")}. These earlier global modules depend on a queue: ${joinUnique(causes)}`;
   // No import can come before the root module, or before a wrapper around it.
   const parents = earlier.filter((module) => modules.indexOf(module) <= modules.indexOf(root));
   if (parents.length === 0) return [move];
@@ -49,18 +50,31 @@ function adviseOnImports(modules: readonly Module[], owners: readonly Module[]):
   ];
 }
 
+/** Names a module and the injections that lead to a worker, because the user cannot just move a database module. */
+function describeDependency(module: Module, owners: readonly Module[]): string {
+  const injected = listInjected(module)
+    .filter(({ host }) => host !== module && dependsOn(host, owners))
+    .map(({ name, host }) => `${String(name)} from ${host!.name}`);
+  return injected.length > 0 ? `${module.name} (injects ${joinUnique(injected)})` : module.name;
+}
+
 /** The name of a provider can be a symbol. */
 const listNames = (items: readonly { name: unknown }[]): string =>
-  [...new Set(items.map(({ name }) => String(name)))].join(", ");
+  joinUnique(items.map(({ name }) => String(name)));
+
+const joinUnique = (texts: readonly string[]): string => [...new Set(texts)].join(", ");
 
 /** Says where RedlockModule must be imported to shut down after all workers. */
 function adviseMove(root: Module, position: Position): string {
+  const move = `put RedlockModule ${position}, directly in the imports of the @Module() decorator of ${root.name}, and import it nowhere else`;
+  if (position === "last") return move;
+
   // A database module that shut down before ours would fail the work that is still running.
-  const exception =
-    position === "first"
-      ? ". Only your database module should come before it, and that module must not use locks or queues"
-      : "";
-  return `put RedlockModule ${position}, directly in ${nameImports(root, position)}, and import it nowhere else${exception}`;
+  const order = `${move}. Only your database module should come before it. That module and the modules that it injects from must not use locks or queues`;
+  if (readDynamicImports(root).length === 0) return order;
+  // Nest finds a dynamic module's imports before those of its decorator, and before their own imports, such as the
+  // global module inside TypeOrmModule. So no place among them is both after the database and before the workers.
+  return `move all imports of the dynamic module { module: ${root.name}, imports } to its @Module() decorator. Then ${order}`;
 }
 
 /** Finds the root module, but skips a wrapper with a single import, such as the root of a testing module. */
@@ -71,13 +85,6 @@ function findRoot(modules: readonly Module[], tooLate: readonly Module[] = []): 
     const imports = [...readStaticImports(module), ...readDynamicImports(module)];
     return imports.length !== 1 || isOwn(candidates[index + 1]!) || tooLate.includes(module);
   })!;
-}
-
-/** Nest finds the imports of a dynamic module before those in the decorator of its class. */
-function nameImports(root: Module, position: Position): string {
-  return position === "first" && readDynamicImports(root).length > 0
-    ? `the imports of the dynamic module { module: ${root.name}, imports }`
-    : `the imports of the @Module() decorator of ${root.name}`;
 }
 
 const readStaticImports = (module: Module): unknown[] =>

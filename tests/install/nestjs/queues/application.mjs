@@ -8,7 +8,7 @@ import { Redis } from "ioredis";
 import { Redlock } from "redlatch";
 import { ioredisNode } from "redlatch/ioredis";
 import { Locked, RedlockModule } from "redlatch/nestjs";
-import { isQueue } from "./layouts.mjs";
+import { hasWorker, isQueue } from "./layouts.mjs";
 
 const { hostname: host, port } = new URL(process.env.REDIS_URL);
 const connection = { host, port: Number(port) };
@@ -151,18 +151,25 @@ export async function start(
 
   let processor;
   let queue;
-  /** Closes the application while its worker has a backlog, and counts the jobs. */
-  async function closeWithBacklog() {
+  /** Adds jobs, and waits until the worker has finished one. */
+  async function addJobs(count) {
     processor = app.get("processor");
     queue = app.get(library.getQueueToken(name));
-    await queue.addBulk(Array(300).fill(library.job));
+    await queue.addBulk(Array(count).fill(library.job));
     for (let tries = 0; tries < 3_000 && counts.done === 0; tries++) await sleep(10);
+  }
+
+  /** Closes the application while its worker has a backlog, and counts the jobs. */
+  async function closeWithBacklog() {
+    await addJobs(300);
     await app.close();
     return counts;
   }
 
   /** Closes the application during locked work, and returns whether that work can still use the database. */
   async function closeDuringWork() {
+    // A worker that closes while it connects causes an unhandled rejection.
+    if (hasWorker(layout)) await addJobs(1);
     let closed;
     const wasOpen = await redlocks[0].using(name, async () => {
       // The module refuses a waiting call as soon as it begins to close.

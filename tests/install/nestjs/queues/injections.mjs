@@ -25,7 +25,8 @@ async function tryLayout(original) {
 
   const advised = followAdvice(layout, result.logged[0]);
   const fixed = await closeAndReport(await start(library, advised));
-  return { ...result, fixed };
+  const keepsDatabaseOpen = await (await start(library, advised)).closeDuringWork();
+  return { ...result, fixed: { ...fixed, keepsDatabaseOpen } };
 }
 
 const layouts = [

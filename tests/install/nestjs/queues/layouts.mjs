@@ -51,12 +51,13 @@ const relay = producer("Relay");
 const usesRelay = { imports: [relay], injects: ["RelayService"] };
 const injecting = (imports, factory) => ({ ...app(imports), factory });
 const QUEUE = { imports: ["shared queue"], inject: ["queue"] };
+/** Like `TypeOrmModule.forRoot()`, this is a dynamic module that imports the global module with the connection. */
 const database = (more) => ({
   name: "Database",
   imports: [],
-  isGlobal: true,
-  isDatabase: true,
-  ...more,
+  dynamic: [
+    { name: "DatabaseCore", imports: [], dynamic: [], isGlobal: true, isDatabase: true, ...more },
+  ],
 });
 const billing = { name: "Billing", imports: [], isGlobal: true, injects: ["locks"] };
 const settings = { name: "Settings", imports: [], isGlobal: true };
@@ -89,7 +90,22 @@ export const LATE_QUEUE = {
     worker,
   ]),
   "an earlier global module has the processor": app([events({ hasProcessor: true }), "locks"]),
-  "the database injects the queue": app([events({ isDatabase: true }), "locks", worker]),
+  "the database injects the queue": app([
+    database({ imports: ["shared queue"], injects: ["queue"], hasProcessor: false }),
+    "locks",
+    worker,
+  ]),
+  "the database injects from a later global module that injects the queue": app([
+    settings,
+    database({ injects: ["SettingsService", "EventsService"] }),
+    "locks",
+    events(),
+    worker,
+  ]),
+  "a dynamic root imports a global module that injects the queue": app(
+    [database(), "locks", worker],
+    [events()],
+  ),
   "both the factory and an earlier global module inject it": injecting(
     [events(), "locks", worker],
     QUEUE,
@@ -129,6 +145,21 @@ export const DATABASE_LAYOUTS = {
   afterRedlockModule: app(["locks", database()]),
   afterLockingModule: app([billing, database(), "locks"]),
   usesLocks: app([database({ injects: ["locks"] }), "locks"]),
+  injectsFromLockingModule: app([database({ injects: ["BillingService"] }), "locks", billing]),
+  globalRootUsesLocks: { ...app([database(), "locks"]), isGlobal: true, injects: ["locks"] },
+  globalRootImportsLockingModule: { ...app([database(), "locks", billing]), isGlobal: true },
+  inDynamicRoot: app([], [database(), "locks"]),
+  inDynamicModule: app([core({ imports: [], dynamic: [database(), "locks"] })]),
+  locksFirstInDynamicRoot: app([database()], ["locks"]),
+  lockingModuleInDynamicRoot: app([], [core({ imports: [database(), "locks"] }), billing]),
+};
+
+/** With `@nestjs/bullmq`, Nest finds the module that stops the workers before RedlockModule in these layouts. */
+export const REFUSED_DATABASE_LAYOUTS = {
+  staticRoot: app(["queue", database(), "locks"]),
+  queueInDynamicRoot: app([database(), "locks"], ["queue"]),
+  allInDynamicRoot: app([], ["queue", database(), core(), billing]),
+  wrappedDatabaseInDynamicRoot: app(["locks"], [outer(database()), "queue"]),
 };
 
 export const isQueue = (item) => typeof item === "string" && item.endsWith("queue");
@@ -149,14 +180,37 @@ const listModules = (module) => [
     .flatMap(listModules),
 ];
 
+/** Every layout with a queue also has its processor. */
+export const hasWorker = (layout) =>
+  listModules(layout).some(({ imports, dynamic = [] }) => [...imports, ...dynamic].some(isQueue));
+
 const PLACE =
-  /put RedlockModule (first|last), directly in the imports of (?:the @Module\(\) decorator of (\w+)|the dynamic module \{ module: (\w+), imports \}), and import it nowhere else/;
+  /put RedlockModule (first|last), directly in the imports of the @Module\(\) decorator of (\w+), and import it nowhere else/;
+const DYNAMIC =
+  /move all imports of the dynamic module \{ module: (\w+), imports \} to its @Module\(\) decorator/;
 const PROCESSORS = /move the @Processor classes of (\w+) into a module that it imports/;
 const INJECT = /remove (.+?) from the inject option of RedlockModule/;
 const GLOBAL =
   /make (\w+) non-global, and move what it exports into a global module that it imports/;
 const DATABASE =
-  /Only your database module should come before it, and that module must not use locks or queues/;
+  /Only your database module should come before it\. That module and the modules that it injects from must not use locks or queues/;
+const DATABASE_INJECTS = /DatabaseCore \(injects (\w+Service) from (\w+)\)/;
+
+const hasDatabase = (item) =>
+  typeof item !== "string" && listModules(item).some(({ isDatabase }) => isDatabase);
+
+/** Takes the queue out of the database module, and moves the service that the message names into a new module. */
+function separateDatabase(find, message) {
+  const database = find("DatabaseCore");
+  const [, service, host] = DATABASE_INJECTS.exec(message) ?? [];
+  database.imports = database.imports.filter((item) => !isQueue(item));
+  database.injects = (database.injects ?? []).filter(
+    (token) => token !== "queue" && token !== service,
+  );
+  if (!service) return;
+  find(host).imports.push({ name: "Extracted", imports: [], isGlobal: true });
+  database.injects.push("ExtractedService");
+}
 
 /** Returns the layout of a user who has done exactly what the error says. */
 export function followAdvice(layout, message) {
@@ -184,11 +238,16 @@ export function followAdvice(layout, message) {
     find(parent).hasProcessor = false;
     find(parent).imports.push({ name: "WorkerModule", imports: [], hasProcessor: true });
   }
-  const [, position, decorated, dynamic] = PLACE.exec(message) ?? [];
+  const [, dynamic] = DYNAMIC.exec(message) ?? [];
+  if (dynamic) find(dynamic).imports.push(...find(dynamic).dynamic.splice(0));
+  if (DATABASE.test(message) && hasDatabase(changed)) separateDatabase(find, message);
+
+  const [, position, root] = PLACE.exec(message) ?? [];
   if (!position) return changed;
-  const list = decorated ? find(decorated).imports : find(dynamic).dynamic;
-  if (position === "last") list.push("locks");
-  else if (list[0]?.isDatabase && DATABASE.test(message)) list.splice(0, 1, database(), "locks");
-  else list.unshift("locks");
+  const { imports } = find(root);
+  const before = DATABASE.test(message) ? imports.filter(hasDatabase) : [];
+  const others = imports.filter((item) => !before.includes(item));
+  find(root).imports =
+    position === "last" ? [...imports, "locks"] : [...before, "locks", ...others];
   return changed;
 }

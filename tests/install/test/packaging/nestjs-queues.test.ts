@@ -28,7 +28,7 @@ interface Result {
 /** What nestjs/queues/injections.mjs says of a layout. `fixed` is the result of following a logged error's advice. */
 interface InjectionResult extends Result {
   readonly kind: "late queue" | "early queue" | "late registrar";
-  readonly fixed?: Pick<Result, "logged" | "jobs">;
+  readonly fixed?: Pick<Result, "logged" | "jobs"> & { readonly keepsDatabaseOpen: boolean };
 }
 
 const isHarmless = ({ logged, jobs }: Pick<Result, "logged" | "jobs">) =>
@@ -107,6 +107,7 @@ describe.each(VERSIONS)(
             ]);
             expect(result.jobs.failed, description).toBeGreaterThan(0);
             expect(isHarmless(result.fixed!), description).toBe(true);
+            expect(result.fixed!.keepsDatabaseOpen, description).toBe(true);
           } else {
             expect(isHarmless(result), description).toBe(true);
           }
@@ -122,6 +123,22 @@ describe.each(VERSIONS)(
           afterRedlockModule: false,
           afterLockingModule: !followsInjections,
           usesLocks: !followsInjections,
+          injectsFromLockingModule: !followsInjections,
+          globalRootUsesLocks: !followsInjections,
+          globalRootImportsLockingModule: true,
+          inDynamicRoot: false,
+          inDynamicModule: false,
+          locksFirstInDynamicRoot: false,
+          lockingModuleInDynamicRoot: !followsInjections,
+        });
+      });
+
+      it("the advice of a refusal keeps the database open, also if the root module is dynamic", async () => {
+        expect(await runProgram("database.mjs", "--refused")).toEqual({
+          staticRoot: true,
+          queueInDynamicRoot: true,
+          allInDynamicRoot: true,
+          wrappedDatabaseInDynamicRoot: true,
         });
       });
     }
