@@ -52,7 +52,10 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
       const attempting = attempt(call);
       turn.watchAttempt?.(attempting);
       const result = await attempting;
-      if (result instanceof LeaseState) return reportLease(call, result, call.failedAttempts + 1);
+      if (result instanceof LeaseState) {
+        turn.noteAnswer();
+        return reportLease(call, result, call.failedAttempts + 1);
+      }
       // Throws when the call is over.
       const needsPause = call.noteFailure(result);
       if (needsPause) await call.pause(result);

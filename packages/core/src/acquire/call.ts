@@ -6,7 +6,7 @@ import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Place } from "../waiting/place.ts";
 import type { Turn } from "../waiting/turn.ts";
 import type { Engine } from "./engine.ts";
-import { type FailedAttempt, isConclusive } from "./failed-attempt.ts";
+import { type FailedAttempt, isConclusive, isOutage } from "./failed-attempt.ts";
 import { createRefusal, throwIfUnsupported } from "./refusal.ts";
 import type { LookupPolicy } from "./wait-policy.ts";
 
@@ -89,6 +89,8 @@ export abstract class Call {
 
     throwIfUnsupported(primitive, settings, failure);
     const createError = createRefusal.bind(undefined, failure);
+    if (isOutage(failure)) turn.noteOutage(createError);
+    else turn.noteAnswer();
     const keepsTurn = turn.noteFailure(createError, isConclusive(failure));
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);
     // A call that has lost its turn waits in the local queue instead.

@@ -42,6 +42,10 @@ export function findBlockingVote(
 export const isBlockedByQuarantine = (failure: FailedAttempt): boolean =>
   findBlockingVote(failure, (vote) => "quarantinedMs" in vote) !== undefined;
 
+/** Whether the attempt has failed because of the nodes, and not because of a holder or a competitor. */
+export const isOutage = ({ isAnswered, isOwnKey }: FailedAttempt): boolean =>
+  !isAnswered || isOwnKey;
+
 /** Whether another attempt would have failed, too: no majority has answered, or too many nodes have nothing free. */
 export function isConclusive({ isAnswered, votes, undo: { nodes } }: FailedAttempt): boolean {
   const taken = votes.filter((vote) => vote.outcome === "denied" && !vote.free);

@@ -82,13 +82,15 @@ export function findNextTask(
   return undefined;
 }
 
-/** Refuses `tryAcquire` before it asks the nodes: if it is too heavy, or if a holder or a heavy call is in its way. */
-export function throwIfObstructed(all: Queues, entry: QueueEntry): void {
-  if (entry.isTooHeavy) throw entry.createLocalRefusal(entry);
+/**
+ * What refuses `tryAcquire` before it asks the nodes: a holder or a heavy call that is in its way. A call that is too
+ * heavy is its own obstacle.
+ */
+export function findObstacle(all: Queues, entry: QueueEntry): QueueEntry | undefined {
+  if (entry.isTooHeavy) return entry;
   const { queues } = entry.primitive;
   const holder = findHolder(all, queues, getWeight(entry.primitive));
-  const obstacle = holder ?? all.get(queues[0] as string)?.findHeavyBefore(entry);
-  if (obstacle) throw entry.createLocalRefusal(obstacle);
+  return holder ?? all.get(queues[0] as string)?.findHeavyBefore(entry);
 }
 
 /** A holder in this process, if the holders leave no room for this weight in one of these queues. */

@@ -38,7 +38,7 @@ export class QueueEntry {
   reserves = false;
   /** Whether a later call waits because of it. */
   hasBlocked = false;
-  /** For its last failed attempt. Undefined until one has failed. */
+  /** For its last failed attempt. Undefined until one has failed, and after `forgetRefusal`. */
   createRefusal: CreateRefusal | undefined;
 
   constructor(primitive: Primitive, settings: Settings) {
@@ -70,6 +70,11 @@ export class QueueEntry {
   /** Whether this call wants no resource that `other` does not want. */
   isWithin(other: QueueEntry): boolean {
     return this.primitive.queues.every((name) => other.primitive.queues.includes(name));
+  }
+
+  /** Forgets the last failed attempt, whose error is going out of date. */
+  forgetRefusal(): void {
+    this.createRefusal = undefined;
   }
 
   /** The error of this call after it has waited for another one in vain: who has the lock, as far as this process knows. */
