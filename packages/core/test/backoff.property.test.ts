@@ -37,6 +37,7 @@ it("the wait between two attempts is based on one to ten times the requested del
       const firstMs = Math.max(retryDelayMs, 2 * roundMs);
       expect(baseMs).toBeGreaterThanOrEqual(firstMs);
       expect(baseMs).toBeLessThanOrEqual(10 * firstMs);
+      expect(baseMs).toBeLessThanOrEqual(Math.max(firstMs, 20 * retryDelayMs));
     }),
   );
 });
@@ -55,7 +56,8 @@ it("the wait between two attempts never gets shorter from attempt to attempt, an
         const nextMs = backoffMs(settings, n + 1, roundMs, uniform);
         expect(nextMs).toBeGreaterThanOrEqual(waitMs);
         expect(nextMs).toBeLessThanOrEqual(2 * waitMs);
-        expect(nextMs === waitMs).toBe(n >= 4);
+        if (n >= 4) expect(nextMs).toBe(waitMs);
+        else if (2 * roundMs <= retryDelayMs) expect(nextMs).toBeGreaterThan(waitMs);
       },
     ),
   );

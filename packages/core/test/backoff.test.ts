@@ -14,7 +14,15 @@ it("the wait between two attempts is based on twice the last round trip if that 
   expect(backoffMs(settings, 0, 50, MIDDLE)).toBe(100);
   expect(backoffMs(settings, 0, 51, MIDDLE)).toBe(102);
   expect(backoffMs(settings, 0, 500, MIDDLE)).toBe(1_000);
-  expect(backoffMs(settings, 9, 500, MIDDLE)).toBe(10_000);
+});
+
+it("the wait after slow attempts grows to twenty times the requested delay, unless it begins above that", () => {
+  const waits = (attemptMs: number) =>
+    [0, 1, 2, 3, 9].map((n) => backoffMs(settings, n, attemptMs, MIDDLE));
+  expect(waits(80)).toEqual([160, 320, 640, 1_280, 1_600]);
+  expect(waits(200)).toEqual([400, 800, 1_600, 2_000, 2_000]);
+  expect(waits(500)).toEqual([1_000, 2_000, 2_000, 2_000, 2_000]);
+  expect(waits(5_000)).toEqual([10_000, 10_000, 10_000, 10_000, 10_000]);
 });
 
 it("the wait between two attempts is spread by the jitter in both directions and never beyond", () => {
@@ -28,7 +36,8 @@ it("the wait between two attempts stays above 0 and finite for every jitter, att
     for (const attempts of [0, 1, 5, 2_000]) {
       for (const roundMs of [0, 0.1, 1_000]) {
         for (const uniform of [0, 0.25, MIDDLE, ALMOST_1]) {
-          const baseMs = Math.max(100, 2 * roundMs) * Math.min(2 ** attempts, 10);
+          const grownMs = Math.max(100, 2 * roundMs) * Math.min(2 ** attempts, 10);
+          const baseMs = Math.min(grownMs, 2_000);
           const wait = backoffMs({ retryDelayMs: 100, retryJitter }, attempts, roundMs, uniform);
           expect(wait).toBeGreaterThan(0);
           expect(wait).toBeGreaterThanOrEqual(baseMs * (1 - retryJitter) - 1e-6);

@@ -1,10 +1,16 @@
 import type { Settings } from "../base/settings.ts";
 
-/** Outside a line, the delay grows to this many times its first value. */
+/** Outside a line, the delay grows to at most this many times its first value. */
 export const MAX_GROWTH = 10;
 
 /** The delay doubles with each failed attempt, so it is at its longest after this many. */
 export const FAILURES_UNTIL_LONGEST: number = Math.ceil(Math.log2(MAX_GROWTH));
+
+/**
+ * After slow attempts, the delay grows only to this many times `retryDelayMs`. An attempt that has timed out would
+ * otherwise keep its call asleep long after the nodes are back. Without any growth, distant waiters poll twice as often.
+ */
+const MAX_RETRY_DELAYS = 20;
 
 /** After a split vote the competitors spread over this many times the duration of an attempt. */
 const SPLIT_SPREAD = 8;
@@ -22,7 +28,9 @@ export function backoffMs(
   attemptMs: number,
   uniform: number,
 ): number {
-  const baseMs = Math.max(retryDelayMs, 2 * attemptMs) * Math.min(2 ** attempts, MAX_GROWTH);
+  const firstMs = Math.max(retryDelayMs, 2 * attemptMs);
+  const longestMs = Math.max(firstMs, MAX_RETRY_DELAYS * retryDelayMs);
+  const baseMs = Math.min(firstMs * Math.min(2 ** attempts, MAX_GROWTH), longestMs);
   return baseMs * (1 + retryJitter * (2 * uniform - 1));
 }
 

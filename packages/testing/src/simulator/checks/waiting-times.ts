@@ -15,6 +15,9 @@ export interface Backoff {
 /** The delay doubles up to this many times its base. */
 const MAX_GROWTH = 10;
 
+/** It does not grow beyond this many retry delays. */
+const MAX_RETRY_DELAYS = 20;
+
 /** The longest delay in a line, in retry delays. */
 const LONGEST_VISIT = 15;
 
@@ -60,8 +63,10 @@ export class WaitingTimes {
     // After a message the backoff starts again. If too many nodes abstain, the longest delay is used from the beginning.
     const isCounted = waiting.isCounted && !this.#tells && !this.#backoff.restartGuard;
     const growth = Math.min(2 ** (waiting.attempts - 1), MAX_GROWTH);
-    const leastMs = Math.min(baseMs * (isCounted ? growth : 1) * (1 - retryJitter), patienceMs);
-    const backoffMs = baseMs * (isCounted ? growth : MAX_GROWTH) * (1 + retryJitter);
+    const longestMs = Math.max(baseMs, MAX_RETRY_DELAYS * retryDelayMs);
+    const growMs = (factor: number): number => Math.min(baseMs * factor, longestMs);
+    const leastMs = Math.min(growMs(isCounted ? growth : 1) * (1 - retryJitter), patienceMs);
+    const backoffMs = growMs(isCounted ? growth : MAX_GROWTH) * (1 + retryJitter);
     const mostMs =
       isInLine && !isUnreachable ? Math.max(backoffMs, retryDelayMs * LONGEST_VISIT) : backoffMs;
     const holderMs = this.#holderMs(waiting);
