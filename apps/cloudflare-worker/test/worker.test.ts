@@ -203,7 +203,7 @@ it("a database that hangs during several requests causes one warning, and is use
   databases[0]!.halfOpen();
   for (const id of ids) expect(await single.deliver(id)).toMatchObject({ status: 503 });
   await expect.poll(() => countInLog("no quorum for")).toBe(ids.length);
-  expect(countInLog("Printed once")).toBe(1);
+  expect(countInLog("gives no usable answer")).toBe(1);
   databases[0]!.heal();
   expect(await single.deliver("warned-5")).toMatchObject({ status: 200, outcome: "processed" });
 });

@@ -1,6 +1,7 @@
-import { CounterElection, Redlock } from "@redlatch/core";
+import { CounterElection, Election, type RedisNode, Redlock } from "@redlatch/core";
 import { type MemoryNode, memoryNode } from "@redlatch/testing";
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { findScriptKind } from "../../../../../packages/core/test/scripts.ts";
 import { createSetup } from "../test-setup.ts";
 
 let nodes: MemoryNode[];
@@ -22,7 +23,7 @@ afterEach(async () => {
   vi.useRealTimers();
 });
 
-it("a waiting call warns within 2 s, once for each server that is down", async () => {
+it("a waiting call warns within 2 s of each server that is down, and again each minute", async () => {
   nodes[0]?.kill();
   nodes[1]?.hang();
   redlock.acquire("a", { waitMs: Number.POSITIVE_INFINITY }).catch(() => {});
@@ -34,8 +35,105 @@ it("a waiting call warns within 2 s, once for each server that is down", async (
     ),
     expect.stringMatching(/redis-b .*no answer within 500 ms.* Check the server, and the address/),
   ]);
-  await vi.advanceTimersByTimeAsync(60_000);
+  await vi.advanceTimersByTimeAsync(58_000);
   expect(warn).toHaveBeenCalledTimes(2);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(warn).toHaveBeenCalledTimes(4);
+});
+
+/** Takes a lock every `gapMs`, and returns how many warnings that causes. */
+async function countWarnings(durationMs: number, gapMs = 200): Promise<number> {
+  const before = warn.mock.calls.length;
+  for (let passedMs = 0; passedMs < durationMs; passedMs += gapMs) {
+    redlock.using("a", () => {}).catch(() => {});
+    await vi.advanceTimersByTimeAsync(gapMs);
+  }
+  return warn.mock.calls.length - before;
+}
+
+it.each(["kill", "hang"] as const)(
+  "a server that fails for good soon after a restart is named again, once a minute: %s",
+  async (fault) => {
+    const node = nodes[0] as MemoryNode;
+    node.kill();
+    expect(await countWarnings(3_000)).toBe(1);
+    node.restart();
+    expect(await countWarnings(7_000)).toBe(0);
+    node[fault]();
+    expect(await countWarnings(50_000, 500)).toBe(0);
+    expect(await countWarnings(120_000, 500)).toBe(2);
+    node.restart();
+    expect(await countWarnings(70_000, 500)).toBe(0);
+  },
+);
+
+it("a suspected server that is back is not named again by a process that locks rarely", async () => {
+  let isSilent = true;
+  const [slow, ...others] = nodes as [MemoryNode, MemoryNode, MemoryNode];
+  const send: RedisNode["send"] = (command) =>
+    new Promise((resolve) => {
+      if (!isSilent) setTimeout(() => resolve(slow.send(command)), 20);
+    });
+  redlock = new Redlock([{ name: slow.name, send }, ...others]);
+  expect(await countWarnings(5_000)).toBe(1);
+  await vi.advanceTimersByTimeAsync(100_000);
+  isSilent = false;
+  expect(await countWarnings(200_000, 100_000)).toBe(0);
+});
+
+describe.each([
+  "OOM command not allowed when used memory > 'maxmemory'.",
+  "READONLY You can't write against a read only replica.",
+  "NOREPLICAS Not enough good replicas to write.",
+  "MISCONF Errors writing to the AOF file: No space left on device",
+  "ERR Error running script (call to f_1): @user_script:9: -OOM command not allowed",
+  "ERR DB capacity quota exceeded",
+])("with the reply %j,", (reply) => {
+  let isRejecting: boolean;
+  let rejecting: RedisNode;
+
+  beforeEach(() => {
+    const [node, ...others] = nodes as [MemoryNode, MemoryNode, MemoryNode];
+    isRejecting = true;
+    rejecting = {
+      name: node.name,
+      send: (command) =>
+        isRejecting && findScriptKind(command) === "acquire"
+          ? Promise.reject(new Error(reply))
+          : node.send(command),
+    };
+    redlock = new Redlock([rejecting, ...others]);
+  });
+
+  it("a server that rejects only locks is named once a minute, without advice on passwords", async () => {
+    expect(await countWarnings(2_000)).toBe(1);
+    expect(warn.mock.calls[0]?.[0]).toContain(`redis-a rejects locks (${reply})`);
+    expect(warn.mock.calls[0]?.[0]).not.toContain("password");
+    expect(await countWarnings(70_000, 1_000)).toBe(1);
+  });
+
+  it("a server that rejects only locks is named by a process that locks rarely", async () => {
+    expect(await countWarnings(600_000, 300_000)).toBe(1);
+  });
+
+  it("a candidate names the server that rejects its locks", async () => {
+    redlock = new Redlock([rejecting]);
+    new Election(redlock, "jobs").run(() => {}).catch(() => {});
+    await vi.advanceTimersByTimeAsync(3_000);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("redis-a rejects locks")]]);
+    await vi.advanceTimersByTimeAsync(65_000);
+    expect(warn).toHaveBeenCalledTimes(2);
+  });
+
+  it("nothing is printed of a server that rejects locks for 300 ms from time to time", async () => {
+    for (let failover = 0; failover < 3; failover++) {
+      isRejecting = true;
+      await countWarnings(300, 50);
+      isRejecting = false;
+      await countWarnings(10_000, 2_000);
+    }
+    expect(warn).not.toHaveBeenCalled();
+  });
 });
 
 it("one server under two names causes one warning", async () => {
@@ -52,7 +150,7 @@ it("one server under two names causes one warning", async () => {
   await paired.close();
 });
 
-it("a candidate of a CounterElection learns within 2 s that its server is down, once", async () => {
+it("a candidate of a CounterElection learns within 2 s that its server is down, and again each minute", async () => {
   nodes[0]?.hang();
   const election = new CounterElection(nodes[0] as MemoryNode, "jobs");
   const shutdown = new AbortController();
@@ -61,8 +159,10 @@ it("a candidate of a CounterElection learns within 2 s that its server is down, 
   expect(warn.mock.calls.map(([line]) => String(line))).toEqual([
     expect.stringMatching(/redis-a gives no usable answer .no answer within 1000 ms.*"error"/),
   ]);
-  await vi.advanceTimersByTimeAsync(60_000);
+  await vi.advanceTimersByTimeAsync(58_000);
   expect(warn).toHaveBeenCalledTimes(1);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(warn).toHaveBeenCalledTimes(2);
   shutdown.abort();
   await vi.advanceTimersByTimeAsync(2_000);
   await running;

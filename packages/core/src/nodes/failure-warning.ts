@@ -1,0 +1,87 @@
+import type { Events } from "../base/events.ts";
+import type { FailedVote } from "../base/vote.ts";
+import type { Warnings } from "../base/warnings.ts";
+import type { Clock } from "../runtime/clock.ts";
+import type { Background } from "./background.ts";
+
+/** A failure that is over within this time is not worth a warning. */
+const WARN_AFTER_MS = 750;
+
+interface WarningHost {
+  readonly clock: Clock;
+  readonly events: Events;
+  readonly warnings: Warnings;
+  readonly background: Background;
+}
+
+interface PendingWarning {
+  /** The latest failure. */
+  vote: FailedVote;
+  readonly dueMs: number;
+  readonly cancel: () => void;
+}
+
+/** Decides when a node has failed for long enough to be named on the console. Times are those of the monotonic clock. */
+export class FailureWarning {
+  readonly #host: WarningHost;
+  /** While the node has not answered since a failure: the warning that is due. */
+  #pending: PendingWarning | undefined;
+  /** When it began to reject locks. Such a node answers other commands, so only its recovery ends this. */
+  #rejectsSinceMs: number | undefined;
+
+  constructor(host: WarningHost) {
+    this.#host = host;
+  }
+
+  /** Warns unless the node answers soon. With `isUrgent`, warns immediately. */
+  noteFailure(vote: FailedVote, isUrgent: boolean): void {
+    if (!this.#isWanted) return;
+    this.#pending ??= this.#schedule(vote);
+    this.#pending.vote = vote;
+    // In a Worker the timer may have ended with its request.
+    const isOverdue = this.#nowMs() > this.#pending.dueMs;
+    if (isOverdue || isUrgent) this.#print(vote);
+  }
+
+  /** Warns if the node has rejected locks for some time, whatever else it has answered meanwhile. */
+  noteRejection(vote: FailedVote): void {
+    this.#rejectsSinceMs ??= this.#nowMs();
+    if (this.#nowMs() > this.#rejectsSinceMs + WARN_AFTER_MS) this.#print(vote);
+  }
+
+  /** Warns again unless the node answers soon. Rounds do not wait for a suspected node, so it has no new failures. */
+  noteSkipped(): void {
+    const pending = this.#pending;
+    if (!pending || this.#nowMs() <= pending.dueMs) return;
+    pending.cancel();
+    this.#pending = this.#schedule(pending.vote);
+  }
+
+  noteAnswer(): void {
+    this.#pending?.cancel();
+    this.#pending = undefined;
+  }
+
+  noteRecovery(): void {
+    this.#rejectsSinceMs = undefined;
+  }
+
+  #schedule(vote: FailedVote): PendingWarning {
+    const cancel = this.#host.background.schedule(WARN_AFTER_MS, () => this.#print(pending.vote));
+    const pending = { vote, dueMs: this.#nowMs() + WARN_AFTER_MS, cancel };
+    return pending;
+  }
+
+  #print(vote: FailedVote): void {
+    if (this.#isWanted) this.#host.warnings.printFailure(vote, "nodeFailed");
+  }
+
+  get #isWanted(): boolean {
+    const { warnings, events, background } = this.#host;
+    return warnings.isOn && !background.isClosed && !events.isHeard("nodeFailed");
+  }
+
+  #nowMs(): number {
+    return this.#host.clock.monotonicMs();
+  }
+}
