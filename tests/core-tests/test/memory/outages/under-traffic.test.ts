@@ -1,0 +1,3 @@
+import { testSeeds } from "./checks.ts";
+
+testSeeds(1, 2);
