@@ -10,6 +10,9 @@ import { FREE_MS, LONGEST_VISIT_MS, SLACK_MS } from "./constants.ts";
 import { type Lines, nextTicket } from "./lines.ts";
 import type { Visit } from "./visit.ts";
 
+/** How often a call steps aside. Without a limit, it could starve if its resources are busy in turn. */
+const MOST_STEPS_ASIDE = 3;
+
 /** The place of one call in a line on the nodes. A call for several resources stands in one line at a time. */
 export class Place {
   readonly #lines: Lines;
@@ -21,6 +24,7 @@ export class Place {
   #ticket = "";
   #isWaiting = true;
   #roundTripMs = 0;
+  #stepsAside = 0;
 
   constructor(lines: Lines, primitive: Primitive, settings: Settings) {
     this.#lines = lines;
@@ -126,19 +130,30 @@ export class Place {
   /** Leaves the line, and gives up the ticket. */
   leave(): void {
     if (!this.hasTicket) return;
-    const { nodeGroup } = this.#lines;
-    const command = { script: LINE_LEAVE, keys: [this.#primitive.key], args: ["", "0"] };
-    const round = runOnAllNodes(nodeGroup, this.#settings, (node) =>
-      this.#visit(node, command, { action: "leave" }),
-    );
-    nodeGroup.background.track(round.complete(), this.#settings.waitUntil);
+    this.#removeEntries();
     this.#ticket = "";
+  }
+
+  /** Lets the waiters behind it go first. It keeps the ticket, so its next attempt returns to the same place. */
+  stepAside(): void {
+    if (!this.hasTicket || this.#stepsAside >= MOST_STEPS_ASIDE) return;
+    this.#stepsAside++;
+    this.#removeEntries();
   }
 
   /** Ends the waiting. A winner's entries have gone with its grants, or go with its release. */
   end(hasWon: boolean): void {
     this.#isWaiting = false;
     if (!hasWon) this.leave();
+  }
+
+  #removeEntries(): void {
+    const { nodeGroup } = this.#lines;
+    const command = { script: LINE_LEAVE, keys: [this.#primitive.key], args: ["", "0"] };
+    const round = runOnAllNodes(nodeGroup, this.#settings, (node) =>
+      this.#visit(node, command, { action: "leave" }),
+    );
+    nodeGroup.background.track(round.complete(), this.#settings.waitUntil);
   }
 
   #takeTicket(ticket: number, token: string): void {

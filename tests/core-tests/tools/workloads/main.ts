@@ -10,6 +10,7 @@ import {
 import { type Figures, measure } from "./measure.ts";
 import { BATCHES } from "./rows/batches.ts";
 import { BUSY_LOCKS } from "./rows/busy-locks.ts";
+import { CHECKOUTS } from "./rows/checkouts.ts";
 import { FAULTS } from "./rows/faults.ts";
 import { FREE_LOCKS } from "./rows/free-locks.ts";
 import { MIXED_CALLS } from "./rows/mixed-calls.ts";
@@ -27,6 +28,7 @@ const WORKLOADS = [
   NEW_LINES,
   BATCHES,
   MIXED_CALLS,
+  CHECKOUTS,
   OVERLOAD,
   WEIGHTS,
   FAULTS,
@@ -121,7 +123,9 @@ async function measureRows(core: Core, only: string, seed: number): Promise<Tabl
     if (!hasWeights && WEIGHTS.includes(workload)) continue;
     for (const client of workload.clients) {
       const name = `${workload.name}, ${client}`;
-      if (name.includes(only)) table.set(name, await measure(core, workload, client, seed));
+      if (!name.includes(only)) continue;
+      const releasedCore = workload.mixedWith && (await loadRelease(workload.mixedWith));
+      table.set(name, await measure(core, workload, client, seed, releasedCore));
     }
   }
   return table;

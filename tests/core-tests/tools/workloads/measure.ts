@@ -14,12 +14,13 @@ export async function measure(
   workload: Workload,
   client: Client,
   seed: number,
+  releasedCore?: Core,
 ): Promise<Figures> {
   const { roundTripsMs, runs = 1 } = workload;
   const worlds = times(runs, (run) => new World(core, client, roundTripsMs, seed * runs + run));
   for (const world of worlds) {
     await world.run(loadScripts(world));
-    await world.run(workload.run(world).then(() => world.sleep(AFTERMATH_MS)));
+    await world.run(workload.run(world, releasedCore).then(() => world.sleep(AFTERMATH_MS)));
   }
   const mean = (column: keyof Figures): number => {
     const sum = worlds.reduce((total, world) => total + readFigures(world)[column], 0);

@@ -2,6 +2,7 @@ import type * as currentCore from "@redlatch/core";
 import type { Redlock, RedlockOptions } from "@redlatch/core";
 import { type VirtualClock, virtualClock } from "@redlatch/testing";
 import { Chance } from "../../../../packages/testing/src/simulator/random.ts";
+import type { Release } from "../../test/released-version/releases.ts";
 import { Network } from "./network.ts";
 
 /** The core of this checkout, or that of a release. */
@@ -22,7 +23,9 @@ export interface Workload {
   readonly roundTripsMs: readonly number[];
   /** How often it runs, if the figures of a single run depend too much on chance. */
   readonly runs?: number;
-  run(world: World): Promise<unknown>;
+  /** A release that some of its processes run, as during a rolling deployment. `run` then gets its core. */
+  readonly mixedWith?: Release;
+  run(world: World, releasedCore?: Core): Promise<unknown>;
 }
 
 const TOKEN_LENGTH = 22;
@@ -52,8 +55,12 @@ export class World {
     this.#chanceOfCore = new Chance(seed, "core");
   }
 
-  /** Starts a process, or a request of the Worker. It may have round trips of its own. */
-  start(options: RedlockOptions = {}, roundTripsMs?: readonly number[]): Redlock {
+  /** Starts a process, or a request of the Worker. It may have round trips of its own, or run another version. */
+  start(
+    options: RedlockOptions = {},
+    roundTripsMs?: readonly number[],
+    core: Core = this.core,
+  ): Redlock {
     const transport = this.#client === "subscribers" ? "connection" : "requests";
     const nodes = this.network.connect(transport, roundTripsMs);
     const random = {
@@ -62,7 +69,7 @@ export class World {
     };
     // The core recognises a Worker by this global.
     if (this.#client === "a Worker") Reflect.set(globalThis, "WebSocketPair", class {});
-    const redlock = new this.core.Redlock(nodes, { clock: this.clock, random, ...options });
+    const redlock = new core.Redlock(nodes, { clock: this.clock, random, ...options });
     Reflect.deleteProperty(globalThis, "WebSocketPair");
     redlock.on("nodeFailed", () => {});
     return redlock;
