@@ -1,4 +1,4 @@
-import { markConnectionLost, markNotSent } from "@redlatch/core/internal";
+import { errorFields, errorText, markConnectionLost, markNotSent } from "@redlatch/core/internal";
 
 // What the responses of Upstash and the errors of `fetch` say about a command. The core gets that as marks on errors.
 
@@ -32,14 +32,8 @@ const STOPPED_SCRIPT = /^NOPERM|user_script/;
  */
 const NO_CONNECTION = /^([Cc]onnect |getaddrinfo |E[A-Z]+$)|\(Connect\)/;
 
-/** How Node, Deno, Bun and workerd report a connection that ended before the answer, such as one that was kept alive. */
-const CONNECTION_LOST = /ECONNRESET|EPIPE|side closed|connection (was )?(closed|reset|lost)/i;
-
-/** What `fetch` rejects with. Under Jest it is no instance of our `Error`, and an abort can have any reason. */
-export interface FetchError {
-  readonly message?: string;
-  readonly cause?: { readonly message?: string; readonly code?: string };
-}
+/** A connection that is reset while it opens, as in Deno's TLS handshake, has sent nothing. The next one may work. */
+const RESET = /reset/i;
 
 /** Whether a response shows that its command was certainly not executed. */
 export function isRejection(status: number, error: string): boolean {
@@ -49,14 +43,39 @@ export function isRejection(status: number, error: string): boolean {
   );
 }
 
-/** Adds what the user and the core need to know to an error of `fetch`. */
-export function explainFetchError(error: FetchError | undefined): unknown {
-  if (!error) return error;
-  const { message, cause } = error;
+/**
+ * Explains why `fetch` has failed, if it was not aborted. Each runtime has its own texts for the many ways in which a
+ * TCP, TLS or HTTP/2 connection closes. So every failure is a lost connection, unless no connection was opened. A
+ * lasting failure, such as an untrusted certificate, then costs only the few retries that the core allows.
+ */
+export function explainFetchError(thrown: unknown): Error {
+  const error = createError(thrown);
+  if (!hasFailedToConnect(thrown)) return markConnectionLost(error);
+  if (RESET.test(error.message)) markConnectionLost(error);
+  return markNotSent(error);
+}
+
+/** Explains why the body of a response could not be read. The request was sent, whatever the error says. */
+export function explainBodyError(thrown: unknown): Error {
+  return markConnectionLost(createError(thrown));
+}
+
+/** Bun's error has a code instead of a cause. */
+function hasFailedToConnect(thrown: unknown): boolean {
+  return NO_CONNECTION.test(describeCause(thrown)) || errorFields(thrown).code === "ECONNREFUSED";
+}
+
+/** Marks go on a new error, because what was thrown may be frozen, shared with other calls, or no object. */
+function createError(thrown: unknown): Error {
+  const message = errorText(thrown);
+  const detail = describeCause(thrown);
+  if (!detail) return new Error(message, { cause: thrown });
   // Node's own message is only "fetch failed".
-  const detail = cause?.message || cause?.code;
-  const explained = detail ? new Error(`${message}: ${detail}`, { cause }) : error;
-  if (detail && NO_CONNECTION.test(detail)) markNotSent(explained);
-  if (CONNECTION_LOST.test(explained.message ?? "")) markConnectionLost(explained);
-  return explained;
+  return new Error(`${message}: ${detail}`, { cause: errorFields(thrown).cause });
+}
+
+/** Returns the message or code of an error's cause, or an empty string. Under Jest, neither is an instance of `Error`. */
+function describeCause(thrown: unknown): string {
+  const { message, code } = errorFields(errorFields(thrown).cause);
+  return String(message || code || "");
 }

@@ -9,6 +9,8 @@ interface FakeRequest {
   /** Resolves when the adapter has handled the response. */
   respond(body: unknown, options?: { status?: number; headers?: HeadersInit }): Promise<void>;
   fail(reason: unknown): Promise<void>;
+  /** Responds with a body that cannot be read. */
+  failInBody(reason: unknown): Promise<void>;
 }
 
 /** The calls of `fetch` in this test. */
@@ -39,6 +41,10 @@ function fakeFetch(_url: string, init: RequestInit): Promise<Response> {
       },
       fail(reason) {
         reject(reason);
+        return settle();
+      },
+      failInBody(reason) {
+        resolve(new Response(new ReadableStream({ start: (body) => body.error(reason) })));
         return settle();
       },
     });

@@ -2,14 +2,6 @@ import { expect, it } from "vitest";
 import { upstashNode } from "../src/index.ts";
 import { connect, peek, requests, sendCommand, settle } from "./fake-fetch.ts";
 
-/** Returns the error of a command whose `fetch` rejects with `reason`. */
-async function failWith(reason: unknown): Promise<unknown> {
-  const reply = sendCommand(connect().node);
-  await settle();
-  await requests[0]!.fail(reason);
-  return peek(reply);
-}
-
 it("a node sends each command at most once, but is not ordered, as requests can overtake each other", () => {
   const { node } = connect();
   expect(node.atMostOnce).toBe(true);
@@ -64,32 +56,3 @@ it.each([
   await requests[0]!.respond({ error }, { status });
   expect(await peek(reply)).toMatchObject({ code: "NOT_SENT" });
 });
-
-it.each([
-  "read ECONNRESET",
-  "write EPIPE",
-  "other side closed",
-  "connection closed before message completed",
-  "Connection reset by peer",
-  "The socket connection was closed unexpectedly",
-])("a command may have run, and is worth another request, after: %s", async (text) => {
-  const error = await failWith(new TypeError("fetch failed", { cause: new Error(text) }));
-  expect(error).toMatchObject({ isConnectionLost: true });
-  expect(error).not.toHaveProperty("code");
-});
-
-it.each(["connect ECONNREFUSED 127.0.0.1:1", "Headers Timeout Error"])(
-  "an error of fetch is no lost connection if it says: %s",
-  async (text) => {
-    const error = await failWith(new TypeError("fetch failed", { cause: new Error(text) }));
-    expect(error).toMatchObject({ message: `fetch failed: ${text}` });
-    expect(error).not.toHaveProperty("isConnectionLost");
-  },
-);
-
-it.each([null, undefined, new Error("without a cause")])(
-  "a command rejects with what fetch has thrown if there is nothing to explain: %s",
-  async (reason) => {
-    expect(await failWith(reason)).toBe(reason);
-  },
-);
