@@ -1,0 +1,114 @@
+import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
+import { beforeAll, beforeEach, expect, it } from "vitest";
+import { runProgram } from "../src/run-program.ts";
+import { deno, node, type Runtime } from "../src/runtimes.ts";
+import {
+  type Certificate,
+  createCertificate,
+  type Fault,
+  startTlsGateway,
+} from "../src/tls-gateway.ts";
+
+const KEY = "lock:job";
+
+/** The numbers of the program's requests for its key, if none of them fails. */
+const ACQUISITION = 1;
+const RELEASE = 2;
+
+const newestNode = node(26);
+
+let server: RealServer;
+let certificate: Certificate;
+
+beforeAll(async () => {
+  const pool = await startServers(1);
+  server = pool.servers[0]!;
+  return () => pool.stop();
+});
+beforeAll(() => {
+  certificate = createCertificate();
+  return () => certificate[Symbol.dispose]();
+});
+beforeEach(() => server.flush());
+
+async function takeLock(runtime: Runtime, url: string, token: string): Promise<unknown> {
+  const settings = JSON.stringify({ name: "database", rest: { url, token } });
+  return JSON.parse(await runProgram(runtime, "closed-connections.mjs", settings));
+}
+
+/** Takes the lock through a gateway that meets one request for its key with a fault. */
+async function takeLockWithFault(runtime: Runtime, fault: Fault, faultyRequest: number) {
+  let requests = 0;
+  const chooseFault = (body: string): Fault | undefined => {
+    if (!body.includes(KEY)) return undefined;
+    requests++;
+    return requests === faultyRequest ? fault : undefined;
+  };
+  await using database = await restServer(server);
+  await using gateway = await startTlsGateway(database, { certificate, chooseFault });
+  const env = { NODE_EXTRA_CA_CERTS: certificate.certFile, DENO_CERT: certificate.certFile };
+  const result = await takeLock({ ...runtime, env }, gateway.url, database.token);
+  return { result, requests };
+}
+
+/** Deno itself repeats a request after GOAWAY and REFUSED_STREAM. */
+const UNEXECUTED = [
+  { runtime: newestNode, fault: "GOAWAY" },
+  { runtime: newestNode, fault: "REFUSED_STREAM" },
+  { runtime: deno, fault: "no close_notify" },
+] as const;
+
+const EXECUTED = [
+  { runtime: newestNode, fault: "half an answer" },
+  { runtime: deno, fault: "half an answer" },
+] as const;
+
+it.each([...UNEXECUTED, ...EXECUTED])(
+  "on $runtime.name, tryAcquire gets its lock after $fault",
+  async ({ runtime, fault }) => {
+    const { result } = await takeLockWithFault(runtime, fault, ACQUISITION);
+    expect(result).toMatchObject({ attempts: expect.arrayContaining(["lost", "won"]) });
+    expect(result).toMatchObject({ release: "released" });
+  },
+);
+
+it.each(UNEXECUTED)(
+  "on $runtime.name, a release deletes its key after $fault",
+  async ({ runtime, fault }) => {
+    const { result, requests } = await takeLockWithFault(runtime, fault, RELEASE);
+    expect(result).toEqual({ attempts: ["won"], release: "released" });
+    expect(requests).toBe(RELEASE + 1);
+    expect(await server.command("EXISTS", KEY)).toBe(0);
+  },
+);
+
+it.each(EXECUTED)(
+  "on $runtime.name, a release that is repeated after $fault reports no loss",
+  async ({ runtime, fault }) => {
+    const { result, requests } = await takeLockWithFault(runtime, fault, RELEASE);
+    expect(result).toEqual({ attempts: ["won"], release: "unreachable" });
+    expect(requests).toBe(RELEASE + 1);
+  },
+);
+
+it.each([newestNode, deno])("on $name, a try names an untrusted certificate", async (runtime) => {
+  await using database = await restServer(server);
+  const chooseFault = () => undefined;
+  await using gateway = await startTlsGateway(database, { certificate, chooseFault });
+  const result = await takeLock(runtime, gateway.url, database.token);
+  expect(result).toMatchObject({ error: expect.stringContaining("certificate") });
+});
+
+// The reference of the adapters states this limit.
+it("on Deno, a release reports a false loss if its connection is reset before the answer", async () => {
+  let commands = 0;
+  await using database = await restServer(server, {
+    onExecuted(command) {
+      if (!command.includes(KEY)) return;
+      commands++;
+      if (commands === RELEASE) database.dropReplies(1);
+    },
+  });
+  const result = await takeLock(deno, database.url, database.token);
+  expect(result).toEqual({ attempts: ["won"], release: "expired" });
+});
