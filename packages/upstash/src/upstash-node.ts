@@ -25,9 +25,11 @@ export interface UpstashNodeOptions {
 /**
  * Creates a node of a Redlock from an Upstash client: a `Redis` of `@upstash/redis`, from any of its entry points.
  *
- * The adapter uses the client's URL, token, headers and fetch options, and sends its own requests, each of them once.
- * Commands of one tick share a request. The client's retries, `signal`, `use()`, pipelines and deserialisation do not
- * affect lock commands.
+ * The adapter uses the client's URL, token, headers and fetch options, and sends its own requests. Commands of one tick
+ * share a request. The client's retries, `signal`, `use()`, pipelines and deserialisation do not affect lock commands.
+ *
+ * The adapter calls `fetch` once for each request, but Deno's `fetch` sends it again if a reused connection is reset. A
+ * release can then report a false loss, and a key can stay until it expires.
  *
  * The client gets the sync token of each acquisition, so that its reads see what the previous holder has written.
  *
@@ -62,6 +64,7 @@ export function upstashNode(redis: UpstashClient, options: UpstashNodeOptions = 
     name,
     timeoutMs,
     client: redis,
+    // Deno's `fetch` can repeat a request. That is rare, and without this no release could report a true loss.
     atMostOnce: true,
     send: createSender(new Database(http)),
   };
