@@ -1,7 +1,8 @@
-import type { Settings } from "../base/settings.ts";
+import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { decideVerdict } from "../base/tally.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
+import { longestBackoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Place } from "../waiting/place.ts";
 import type { Turn } from "../waiting/turn.ts";
@@ -89,7 +90,7 @@ export abstract class Call {
 
     throwIfUnsupported(primitive, settings, failure);
     const createError = createRefusal.bind(undefined, failure);
-    if (isOutage(failure)) turn.noteOutage(createError);
+    if (isOutage(failure)) turn.noteOutage(createError, this.#nextResultMs());
     else turn.noteAnswer();
     const keepsTurn = turn.noteFailure(createError, isConclusive(failure));
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);
@@ -132,6 +133,13 @@ export abstract class Call {
     this.#disconnects++;
     const { retriesAfterDisconnect = 1 } = this.engine.nodeGroup.platform;
     return this.#disconnects <= retriesAfterDisconnect && this.wait.leftMs() > 0;
+  }
+
+  /** How long an outage can delay the next result: by a pause, and a timeout each to connect and to answer. */
+  #nextResultMs(): number {
+    const { engine, settings, wait } = this;
+    const timeoutMs = roundTimeoutMs(engine.nodeGroup.nodes, settings);
+    return Math.min(wait.leftMs(), longestBackoffMs(settings, timeoutMs)) + 2 * timeoutMs;
   }
 
   /** Lets the kind of lock choose what to ask for next. Returns whether that follows immediately. */

@@ -7,6 +7,9 @@ import type { Background } from "./background.ts";
 /** A failure that is over within this time is not worth a warning. */
 const WARN_AFTER_MS = 750;
 
+/** A node that rejects locks still denies those that are held. So a denial ends its rejections only after this time. */
+const DENIAL_COUNTS_AFTER_MS = 5_000;
+
 interface WarningHost {
   readonly clock: Clock;
   readonly events: Events;
@@ -26,8 +29,8 @@ export class FailureWarning {
   readonly #host: WarningHost;
   /** While the node has not answered since a failure: the warning that is due. */
   #pending: PendingWarning | undefined;
-  /** When it began to reject locks. Such a node answers other commands, so only its recovery ends this. */
-  #rejectsSinceMs: number | undefined;
+  /** While it rejects locks. Such a node answers other commands, so an answer does not end this. */
+  #rejections: { readonly firstMs: number; readonly lastMs: number } | undefined;
 
   constructor(host: WarningHost) {
     this.#host = host;
@@ -45,8 +48,16 @@ export class FailureWarning {
 
   /** Warns if the node has rejected locks for some time, whatever else it has answered meanwhile. */
   noteRejection(vote: FailedVote): void {
-    this.#rejectsSinceMs ??= this.#nowMs();
-    if (this.#nowMs() > this.#rejectsSinceMs + WARN_AFTER_MS) this.#print(vote);
+    const lastMs = this.#nowMs();
+    const firstMs = this.#rejections?.firstMs ?? lastMs;
+    this.#rejections = { firstMs, lastMs };
+    if (lastMs > firstMs + WARN_AFTER_MS) this.#print(vote);
+  }
+
+  /** Notes that the node has denied an acquisition. A process that only waits for a holder gets no other answer. */
+  noteDenial(): void {
+    if (this.#rejections && this.#nowMs() > this.#rejections.lastMs + DENIAL_COUNTS_AFTER_MS)
+      this.#rejections = undefined;
   }
 
   /** Warns again unless the node answers soon. Rounds do not wait for a suspected node, so it has no new failures. */
@@ -63,7 +74,7 @@ export class FailureWarning {
   }
 
   noteRecovery(): void {
-    this.#rejectsSinceMs = undefined;
+    this.#rejections = undefined;
   }
 
   #schedule(vote: FailedVote): PendingWarning {

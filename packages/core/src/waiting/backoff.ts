@@ -34,6 +34,10 @@ export function backoffMs(
   return baseMs * (1 + retryJitter * (2 * uniform - 1));
 }
 
+/** The upper limit of {@link backoffMs} after attempts of this duration. */
+export const longestBackoffMs = (settings: Settings, attemptMs: number): number =>
+  backoffMs(settings, FAILURES_UNTIL_LONGEST, attemptMs, 1);
+
 /**
  * How long to wait after a split vote, so that one of the competitors is first next time.
  *

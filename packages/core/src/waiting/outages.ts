@@ -1,66 +1,60 @@
-import { roundTimeoutMs } from "../base/settings.ts";
-import type { NodeGroup } from "../nodes/node-group.ts";
-import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
+import type { Clock } from "../runtime/clock.ts";
+import type { CreateRefusal } from "./queue-entry.ts";
 
-/** An outage counts for this long after an attempt has found it, or for two timeouts if that is longer. */
+/** An outage counts for at least this long after an attempt has found it. */
 const REMEMBERED_MS = 5_000;
-
-interface Outage {
-  /** The call whose attempt has found it. */
-  readonly finder: QueueEntry;
-  readonly createRefusal: CreateRefusal;
-  /** By the monotonic clock. */
-  readonly untilMs: number;
-}
 
 /**
  * The resources whose latest attempt has found an outage. A call that gives up in the queue has not asked the nodes, and
  * would otherwise blame a holder. A queue cannot keep this, because it ends with its last call.
  */
 export class Outages {
-  readonly #nodeGroup: NodeGroup;
-  readonly #byResource = new Map<string, Outage>();
+  readonly #clock: Clock;
+  /** By resource: until when its outage counts, by the monotonic clock. */
+  readonly #untilMs = new Map<string, number>();
+  /** All resources share the latest refusal, because each keeps several kilobytes of its attempt in memory. */
+  #createRefusal: CreateRefusal | undefined;
   #nextSweepMs = 0;
 
-  constructor(nodeGroup: NodeGroup) {
-    this.#nodeGroup = nodeGroup;
+  constructor(clock: Clock) {
+    this.#clock = clock;
   }
 
-  /** Notes that an attempt of this call has found an outage. */
-  add(finder: QueueEntry, createRefusal: CreateRefusal): void {
-    const { clock, nodes } = this.#nodeGroup;
-    const rememberedMs = Math.max(REMEMBERED_MS, 2 * roundTimeoutMs(nodes, finder.settings));
-    const outage = { finder, createRefusal, untilMs: clock.monotonicMs() + rememberedMs };
-    for (const resource of finder.primitive.resources) this.#byResource.set(resource, outage);
+  /**
+   * Notes that an attempt for these resources has found an outage.
+   *
+   * @param nextResultMs - How long it can take until another attempt has a result.
+   */
+  add(resources: readonly string[], createRefusal: CreateRefusal, nextResultMs: number): void {
     this.#sweep();
+    const untilMs = this.#clock.monotonicMs() + Math.max(REMEMBERED_MS, nextResultMs);
+    for (const resource of resources)
+      this.#untilMs.set(resource, Math.max(untilMs, this.#untilMs.get(resource) ?? 0));
+    this.#createRefusal = createRefusal;
   }
 
   /** Notes that the nodes have answered an attempt for these resources. */
   delete(resources: readonly string[]): void {
-    if (this.#byResource.size === 0) return;
-    for (const resource of resources) this.#byResource.delete(resource);
+    if (this.#untilMs.size === 0) return;
+    for (const resource of resources) this.#untilMs.delete(resource);
     this.#sweep();
   }
 
   /** The refusal of an outage that probably still affects one of these resources. */
   find(resources: readonly string[]): CreateRefusal | undefined {
-    const outages = resources.map((resource) => this.#byResource.get(resource));
-    return outages.find((outage) => outage && this.#isCurrent(outage))?.createRefusal;
-  }
-
-  #isCurrent({ finder, createRefusal, untilMs }: Outage): boolean {
-    // With a long `retryDelayMs`, the pause before the next attempt can outlast that time.
-    const willAskAgain = finder.number !== undefined && finder.createRefusal === createRefusal;
-    return willAskAgain || this.#nodeGroup.clock.monotonicMs() < untilMs;
+    const nowMs = this.#clock.monotonicMs();
+    const isAffected = resources.some((resource) => nowMs < (this.#untilMs.get(resource) ?? 0));
+    return isAffected ? this.#createRefusal : undefined;
   }
 
   /** Forgets past outages from time to time, because many resources are locked only once. */
   #sweep(): void {
-    const nowMs = this.#nodeGroup.clock.monotonicMs();
+    const nowMs = this.#clock.monotonicMs();
     if (nowMs < this.#nextSweepMs) return;
     this.#nextSweepMs = nowMs + REMEMBERED_MS;
-    for (const [resource, outage] of this.#byResource) {
-      if (!this.#isCurrent(outage)) this.#byResource.delete(resource);
+    for (const [resource, untilMs] of this.#untilMs) {
+      if (untilMs <= nowMs) this.#untilMs.delete(resource);
     }
+    if (this.#untilMs.size === 0) this.#createRefusal = undefined;
   }
 }

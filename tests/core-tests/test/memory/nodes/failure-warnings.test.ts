@@ -125,6 +125,28 @@ describe.each([
     expect(warn).toHaveBeenCalledTimes(2);
   });
 
+  it("a server that rejects locks is named although it keeps denying one that is held", async () => {
+    await new Redlock(nodes).acquire("held", { ttlMs: 60_000 });
+    const send: RedisNode["send"] = (command, options) =>
+      (command.includes("lock:held") ? (nodes[0] as MemoryNode) : rejecting).send(command, options);
+    redlock = new Redlock([{ name: "redis-a", send }]);
+    for (let step = 0; step < 30; step++) {
+      redlock.tryAcquire(step % 20 === 0 ? "free" : "held").catch(() => {});
+      await vi.advanceTimersByTimeAsync(100);
+    }
+    expect(warn).toHaveBeenCalledTimes(1);
+  });
+
+  it("a process that only waits for a holder prints nothing of two rejections of 300 ms", async () => {
+    await new Redlock(nodes).acquire("a", { ttlMs: 60_000 });
+    for (let step = 0; step < 100; step++) {
+      isRejecting = step % 80 < 3;
+      await redlock.tryAcquire("a");
+      await vi.advanceTimersByTimeAsync(100);
+    }
+    expect(warn).not.toHaveBeenCalled();
+  });
+
   it("nothing is printed of a server that rejects locks for 300 ms from time to time", async () => {
     for (let failover = 0; failover < 3; failover++) {
       isRejecting = true;

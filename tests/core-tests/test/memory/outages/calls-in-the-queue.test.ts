@@ -80,6 +80,20 @@ it.each([
   },
 );
 
+it("a failed try does not shorten how long the outage of a pausing call counts", async () => {
+  const { deployment, clock, server } = startDeployment();
+  const redlock = deployment.redlock({ retryDelayMs: 20_000, retryJitter: 0, waitMs: 30_000 });
+  const semaphore = new Semaphore(redlock, "a", 3);
+  server.kill();
+  const light = outcome(semaphore.using(work));
+  await clock.advance(100);
+  await deployment.run(outcome(semaphore.tryUsing(work)));
+  const heavy = outcome(semaphore.using({ weight: 2 }, work));
+  await clock.advance(10_000);
+  expect(await deployment.run(outcome(semaphore.tryUsing(work)))).toBe("QUORUM_UNREACHABLE");
+  await deployment.run(Promise.all([light, heavy]));
+});
+
 it("a holder in the same process is named in an outage, too", async () => {
   const { deployment, server } = startDeployment();
   const semaphore = new Semaphore(deployment.redlock({ waitMs: 0 }), "a", 2);
@@ -87,6 +101,26 @@ it("a holder in the same process is named in an outage, too", async () => {
   server.kill();
   expect(await deployment.run(outcome(semaphore.using(work)))).toBe("QUORUM_UNREACHABLE");
   expect(await deployment.run(outcome(semaphore.using({ weight: 2 }, work)))).toBe("RESOURCE_HELD");
+});
+
+it("an outage of many resources keeps only one attempt in memory, and later none", async () => {
+  const { deployment, clock, server, recover } = startDeployment();
+  const redlock = deployment.redlock();
+  server.kill();
+  const refusals = times(20, (index) =>
+    redlock.tryUsing(`order:${index}`, work).catch(({ votes }) => new WeakRef(votes[0])),
+  );
+  const votes = (await deployment.run(Promise.all(refusals))) as WeakRef<object>[];
+  // The undos are repeated for a TTL.
+  await clock.advance(20_000);
+  const countKept = async () => {
+    await collected(() => false, { turns: 3 });
+    return votes.filter((vote) => vote.deref()).length;
+  };
+  expect(await countKept()).toBe(1);
+  recover();
+  await deployment.run(redlock.tryUsing("another order", work));
+  expect(await countKept()).toBe(0);
 });
 
 describe("after an outage", () => {
@@ -124,19 +158,6 @@ describe("after an outage", () => {
   it("no call reports the outage of another resource, which may be on another shard", async () => {
     const { deployment, redlock } = await sufferOutage();
     expect(await giveUpBehindFirstAttempt(deployment, redlock, "b")).toBe("RESOURCE_HELD");
-  });
-
-  it("a Redlock keeps nothing of a past outage for a resource that is never locked again", async () => {
-    const { deployment, clock, server, recover } = startDeployment();
-    const redlock = deployment.redlock();
-    server.kill();
-    const refusal = redlock.tryUsing("order:1", work).catch(({ votes }) => new WeakRef(votes[0]));
-    const vote = (await deployment.run(refusal)) as WeakRef<object>;
-    recover();
-    await clock.advance(20_000);
-    await deployment.run(redlock.tryUsing("order:2", work));
-    await collected(() => false, { turns: 3 });
-    expect(vote.deref()).toBeUndefined();
   });
 
   it("a weighted call that has failed in an outage does not pass that on while it waits for its turn", async () => {
