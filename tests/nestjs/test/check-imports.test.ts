@@ -15,6 +15,8 @@ class BullExplorer {
 class Mailer {}
 Reflect.defineMetadata("bullmq:processor_metadata", { name: "mail" }, Mailer);
 
+const REFUSAL = "RedlockModule would shut down before the workers";
+
 const globalModule = (...providers: Provider[]) => ({
   module: class GlobalModule {},
   global: true,
@@ -32,12 +34,17 @@ it.each<[string, Provider]>([
   async (_, processor) => {
     const useFactory = vi.fn(() => ({ nodes: [memoryNode()] }));
     const imports = [globalModule(BullExplorer), RedlockModule.forRootAsync({ useFactory })];
-    await expect(start({ imports, providers: [processor] })).rejects.toThrow(
-      "put RedlockModule first, directly in the imports of the @Module() decorator of AppModule",
-    );
+    await expect(start({ imports, providers: [processor] })).rejects.toThrow(REFUSAL);
     expect(useFactory).not.toHaveBeenCalled();
   },
 );
+
+it("a refusal tells the user to put the database module first, and what to do without one", async () => {
+  const imports = [globalModule(BullExplorer, Mailer), inMemory()];
+  await expect(start({ imports })).rejects.toThrow(
+    "so their jobs would fail: put your database module first and RedlockModule second, directly in the imports of the @Module() decorator of AppModule, and import RedlockModule nowhere else. If you have no database module, put RedlockModule first.",
+  );
+});
 
 it.each([
   [undefined, "BullQueue_default"],
@@ -49,9 +56,7 @@ it.each([
     class Consumer {}
     Reflect.defineMetadata("bull:module_queue", { name }, Consumer);
     const imports = [globalModule({ provide: queue, useValue: {} }), inMemory()];
-    await expect(start({ imports, providers: [Consumer] })).rejects.toThrow(
-      "put RedlockModule first",
-    );
+    await expect(start({ imports, providers: [Consumer] })).rejects.toThrow(REFUSAL);
   },
 );
 
@@ -79,9 +84,7 @@ const ODD_PROVIDERS: Provider[] = [
 
 it("providers of all kinds do not keep the check from finding a processor", async () => {
   const imports = [globalModule(...ODD_PROVIDERS, BullExplorer), inMemory()];
-  await expect(start({ imports, providers: [...ODD_PROVIDERS, Mailer] })).rejects.toThrow(
-    "put RedlockModule first",
-  );
+  await expect(start({ imports, providers: [...ODD_PROVIDERS, Mailer] })).rejects.toThrow(REFUSAL);
 });
 
 it.each([
@@ -105,7 +108,7 @@ it.each([
 
 it("an application does not start if a second import of the module would close too early", async () => {
   const imports = [inMemory(), globalModule(BullExplorer, Mailer), inMemory()];
-  await expect(start({ imports })).rejects.toThrow("and import it nowhere else");
+  await expect(start({ imports })).rejects.toThrow("and import RedlockModule nowhere else");
 });
 
 it.each([
@@ -118,6 +121,6 @@ it.each([
     const modules = [core, root, queues, own].map((module) => Object.create(module!, changes));
     checkImports(new Map(modules.entries()) as never);
   };
-  expect(checkWrongOrder({})).toThrow("put RedlockModule first");
+  expect(checkWrongOrder({})).toThrow(REFUSAL);
   expect(checkWrongOrder(changes)).not.toThrow();
 });

@@ -44,7 +44,7 @@ it("an application whose queue starts before the module logs what to remove, and
   ]);
 });
 
-it("the error names what an earlier global module injects from a module that depends on a queue", async () => {
+it("the error puts the database module first, and names what an earlier global module injects from a module that depends on a queue", async () => {
   class QueueModule {}
   class CommonModule {}
   class DatabaseModule {}
@@ -78,7 +78,7 @@ it("the error names what an earlier global module injects from a module that dep
   const { logged } = await start({ imports: [database, locks, common], providers: [Consumer] });
   expect(logged.filter((line) => line.startsWith("error"))).toEqual([
     expect.stringMatching(
-      /depend on a queue: DatabaseModule \(injects Symbol\(sender\) from CommonModule\)$/,
+      /fail: put your database module first and RedlockModule second, .* depend on a queue: DatabaseModule \(injects Symbol\(sender\) from CommonModule\)$/,
     ),
   ]);
 });

@@ -66,11 +66,12 @@ const joinUnique = (texts: readonly string[]): string => [...new Set(texts)].joi
 
 /** Says where RedlockModule must be imported to shut down after all workers. */
 function adviseMove(root: Module, position: Position): string {
-  const move = `put RedlockModule ${position}, directly in the imports of the @Module() decorator of ${root.name}, and import it nowhere else`;
-  if (position === "last") return move;
+  const place = `directly in the imports of the @Module() decorator of ${root.name}, and import RedlockModule nowhere else`;
+  if (position === "last") return `put RedlockModule last, ${place}`;
 
-  // A database module that shut down before ours would fail the work that is still running.
-  const order = `${move}. Only your database module should come before it. That module and the modules that it injects from must not use locks or queues`;
+  // A database module that shut down before ours would fail the work that is still running. The check cannot recognise
+  // one, so the advice covers both cases.
+  const order = `put your database module first and RedlockModule second, ${place}. If you have no database module, put RedlockModule first. The database module and the modules that it injects from must not use locks or queues`;
   if (readDynamicImports(root).length === 0) return order;
   // Nest finds a dynamic module's imports before those of its decorator, and before their own imports, such as the
   // global module inside TypeOrmModule. So no place among them is both after the database and before the workers.

@@ -185,7 +185,7 @@ export const hasWorker = (layout) =>
   listModules(layout).some(({ imports, dynamic = [] }) => [...imports, ...dynamic].some(isQueue));
 
 const PLACE =
-  /put RedlockModule (first|last), directly in the imports of the @Module\(\) decorator of (\w+), and import it nowhere else/;
+  /put (?:your database module first and )?RedlockModule (second|last), directly in the imports of the @Module\(\) decorator of (\w+), and import RedlockModule nowhere else/;
 const DYNAMIC =
   /move all imports of the dynamic module \{ module: (\w+), imports \} to its @Module\(\) decorator/;
 const PROCESSORS = /move the @Processor classes of (\w+) into a module that it imports/;
@@ -193,7 +193,7 @@ const INJECT = /remove (.+?) from the inject option of RedlockModule/;
 const GLOBAL =
   /make (\w+) non-global, and move what it exports into a global module that it imports/;
 const DATABASE =
-  /Only your database module should come before it\. That module and the modules that it injects from must not use locks or queues/;
+  /The database module and the modules that it injects from must not use locks or queues/;
 const DATABASE_INJECTS = /DatabaseCore \(injects (\w+Service) from (\w+)\)/;
 
 const hasDatabase = (item) =>
@@ -245,9 +245,9 @@ export function followAdvice(layout, message) {
   const [, position, root] = PLACE.exec(message) ?? [];
   if (!position) return changed;
   const { imports } = find(root);
-  const before = DATABASE.test(message) ? imports.filter(hasDatabase) : [];
-  const others = imports.filter((item) => !before.includes(item));
+  const databases = imports.filter(hasDatabase);
+  const others = imports.filter((item) => !databases.includes(item));
   find(root).imports =
-    position === "last" ? [...imports, "locks"] : [...before, "locks", ...others];
+    position === "last" ? [...imports, "locks"] : [...databases, "locks", ...others];
   return changed;
 }
