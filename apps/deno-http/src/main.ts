@@ -20,7 +20,11 @@ function start(): void {
 
   // If the store is unreachable, requests have to fail at once.
   const storeClient = createClient({ url: storeUrl, disableOfflineQueue: true });
-  storeClient.on("error", ({ message }: Error) => console.error(`the store fails: ${message}`));
+  storeClient.on("error", ({ message }: Error) => {
+    // A server that does not know the login command quotes its arguments, which include the password.
+    const [reason] = message.split(", with args beginning with:");
+    console.error(`the store fails: ${reason}`);
+  });
   // A server that is down must not prevent the service from starting.
   for (const client of [...clients, storeClient]) client.connect().catch(() => {});
 

@@ -39,10 +39,18 @@ export async function runDeno(args: readonly string[], env: Environment = {}) {
 /** One instance of the service, in a process of its own, as `deno task start` runs it. */
 export class Instance {
   readonly url: string;
+  /** What it has written to standard error so far. */
+  readonly complaints: readonly string[];
   readonly #child: ReturnType<typeof start>;
   readonly #ended: Promise<unknown[]>;
 
-  private constructor(child: ReturnType<typeof start>, ended: Promise<unknown[]>, address: string) {
+  private constructor(
+    child: ReturnType<typeof start>,
+    ended: Promise<unknown[]>,
+    address: string,
+    complaints: readonly string[],
+  ) {
+    this.complaints = complaints;
     this.#child = child;
     this.#ended = ended;
     this.url = `http://${address}`;
@@ -55,7 +63,7 @@ export class Instance {
     child.stderr.on("data", (data) => complaints.push(String(data)));
     for await (const line of createInterface({ input: child.stdout })) {
       const [, port, hostname] = /^listening on port (\d+) of (\S+)$/.exec(line) ?? [];
-      if (port) return new Instance(child, ended, `${hostname}:${port}`);
+      if (port) return new Instance(child, ended, `${hostname}:${port}`, complaints);
     }
     throw new Error(`the service did not start: ${complaints.join("")}`);
   }
