@@ -1,5 +1,7 @@
-import { startServers, tcpProxy } from "@redlatch/test-servers";
-import { expect, it } from "vitest";
+import { once } from "node:events";
+import { text } from "node:stream/consumers";
+import { spawnScript, startServers, tcpProxy } from "@redlatch/test-servers";
+import { expect, it, onTestFinished } from "vitest";
 import { WriterProcess } from "../demo/writer-process.ts";
 
 it("a writer fails, and does not resend its write, if the reply is lost", async () => {
@@ -28,4 +30,20 @@ it.each(["hangs", "refuses every token"])("a writer fails if its account %s", as
 
   await expect(writer.ended()).rejects.toThrow("a writer ended with 1");
   expect(writer.did("is refused")).toBe(fault === "refuses every token");
+});
+
+it("a writer prints only the messages of its errors if its account refuses the login", async () => {
+  await using pool = await startServers(1, { password: "right-secret" });
+  const { url, port } = pool.servers[0]!;
+  const dataUrl = `redis://:wrong-secret@127.0.0.1:${port}`;
+  const settings = { lockUrls: [url], dataUrl, ttlMs: 60_000, amount: 10, isFenced: true };
+  const program = new URL("../dist/writer.js", import.meta.url);
+  const writer = spawnScript(program, [JSON.stringify(settings)]);
+  onTestFinished(() => void writer.kill("SIGKILL"));
+
+  const [log, [code]] = await Promise.all([text(writer.stderr), once(writer, "close")]);
+  expect(code).toBe(1);
+  expect(log).toContain("the account's server fails: WRONGPASS");
+  // With ioredis 5, an error that is printed whole shows the password below its stack.
+  expect(log).not.toMatch(/^\s+at |secret/m);
 });
