@@ -379,7 +379,7 @@ it("doctor warns of a server with replicas, says that minReplicas has a price, a
     ]),
   ).toEqual([
     ["warning", expect.stringMatching(/minReplicas is 0.*two holders.*has a price/)],
-    ["ok", expect.stringMatching(/no second holder, but .*held locks expire/)],
+    ["ok", expect.stringMatching(/held locks expire.*only under the conditions in .*failover\.md/)],
     [
       "warning",
       expect.stringMatching(/two holders.*guard cannot stop an old master.*minReplicas to 1/),
