@@ -65,12 +65,28 @@ it("control: if only the master has the printed settings, its replica admits a s
   expect(await countHoldersAfterFullMemory()).toBe(2);
 });
 
-it("the pages on servers do not advise min-replicas-to-write, which stops all locks of a pair after a failover", async () => {
-  for (const page of ["operations.md", "operations/failover.md", "start/safety.md"]) {
-    expect(readPage(page)).not.toContain("min-replicas-to-write");
-  }
+it("the pages on servers name min-replicas-to-write only to warn against it", () => {
+  const paragraphs = ["operations.md", "operations/failover.md", "start/safety.md"]
+    .flatMap((page) => readPage(page).split("\n\n"))
+    .filter((paragraph) => paragraph.includes("min-replicas-to-write"));
+  expect(paragraphs).toEqual([
+    expect.stringMatching(/^\*\*Do not use Redis' `min-replicas-to-write`/),
+  ]);
+  expect(paragraphs[0]?.match(/min-replicas-to-write/g)).toHaveLength(1);
+});
+
+it("with min-replicas-to-write, a master grants a lock that its replica has not acknowledged", async () => {
+  const { master, replica } = await prepare();
+  await configure(master, "min-replicas-max-lag", "60");
+  await configure(master, "min-replicas-to-write", "1");
+  await replica.hang();
+  expect(await startProcess(master).tryAcquire("other")).not.toBeNull();
+});
+
+it("min-replicas-to-write stops all writes of a pair after a failover", async () => {
   const { replica, failOver } = await prepare();
   await configure(replica, "min-replicas-to-write", "1");
   await failOver();
   await expect(startProcess(replica).tryAcquire("other")).rejects.toThrow("NOREPLICAS");
+  await expect(replica.command("SET", "customer", "data")).rejects.toThrow("NOREPLICAS");
 });
