@@ -46,6 +46,8 @@ const COMMITS = {
   "named-two-fixes": "5bd6ee3208ec39661ad4d5ed1e60975778f2eff5",
   /** Version 0.7.6: spans of acquisitions that are dated by the wall clock. */
   "dated-spans": "3f591180e42cfe5d44eb67753c17d65b223f88a5",
+  /** Version 0.7.7: an error at start-up if NestJS will shut the locks down before a queue's worker. */
+  "checked-shutdown-order": "60c194738ff25eed0e282b5afde9bd7d72ec54bd",
 };
 
 export type Release = keyof typeof COMMITS;
