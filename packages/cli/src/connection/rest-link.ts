@@ -1,4 +1,5 @@
 import type { RedisNode } from "@redlatch/core";
+import { markConnectionLost } from "@redlatch/core/internal";
 import type { Address } from "./address.ts";
 import type { Link } from "./link.ts";
 
@@ -11,6 +12,10 @@ export function openRestLink(address: Address): Link {
     const abort = (): void => request.abort();
     requests.add(request);
     signal.addEventListener("abort", abort);
+    // As in the library's adapter, so that the core tries again after an ordinary end of a kept-alive connection.
+    const throwAsLost = (error: Error): never => {
+      throw request.signal.aborted ? error : markConnectionLost(error);
+    };
     try {
       const response = await fetch(address.target, {
         method: "POST",
@@ -18,8 +23,8 @@ export function openRestLink(address: Address): Link {
         body: JSON.stringify(command),
         redirect: "error",
         signal: request.signal,
-      });
-      const { result, error } = Object(await response.json().catch(() => ({})));
+      }).catch(throwAsLost);
+      const { result, error } = parseBody(await response.text().catch(throwAsLost));
       if (response.ok && result !== undefined) return result;
       throw new Error(
         typeof error === "string" ? error.replaceAll(token, "***") : `HTTP ${response.status}`,
@@ -41,4 +46,13 @@ export function openRestLink(address: Address): Link {
       for (const request of requests) request.abort();
     },
   };
+}
+
+/** A proxy may answer with a page that is not JSON. */
+function parseBody(text: string): { readonly result?: unknown; readonly error?: unknown } {
+  try {
+    return Object(JSON.parse(text));
+  } catch {
+    return {};
+  }
 }
