@@ -82,6 +82,7 @@ export abstract class Call {
     this.previous = failure;
     this.failedAttempts++;
     if (failure.hasLostTurn) return false;
+    if (!isOutage(failure)) turn.noteAnswer();
     turn.noteLine?.(failure.votes);
     this.#noteSlowNodes(failure.abandoned);
     const isReconnecting = this.#noteLostConnections(failure);
@@ -91,7 +92,6 @@ export abstract class Call {
     throwIfUnsupported(primitive, settings, failure);
     const createError = createRefusal.bind(undefined, failure);
     if (isOutage(failure)) turn.noteOutage(createError, this.#nextResultMs());
-    else turn.noteAnswer();
     const keepsTurn = turn.noteFailure(createError, isConclusive(failure));
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);
     // A call that has lost its turn waits in the local queue instead.

@@ -5,7 +5,7 @@ import type { Clock } from "../runtime/clock.ts";
 import type { Background } from "./background.ts";
 
 /** A failure that is over within this time is not worth a warning. */
-const WARN_AFTER_MS = 750;
+export const WARN_AFTER_MS = 750;
 
 /** A node that rejects locks still denies those that are held. So a denial ends its rejections only after this time. */
 const DENIAL_COUNTS_AFTER_MS = 5_000;

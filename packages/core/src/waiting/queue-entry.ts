@@ -20,7 +20,7 @@ export class QueueEntry {
   /** Called when it leaves the queue for good. */
   onLeave: (() => void) | undefined;
 
-  /* Only the queue writes the following fields. */
+  /* Only the queue writes the following fields, except that the call's turn may use `forgetRefusal`. */
 
   /** Later calls have larger numbers. Undefined unless it has entered the queue, and not left it yet. */
   number: number | undefined;

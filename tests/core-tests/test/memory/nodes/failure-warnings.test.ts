@@ -88,6 +88,9 @@ describe.each([
   "MISCONF Errors writing to the AOF file: No space left on device",
   "ERR Error running script (call to f_1): @user_script:9: -OOM command not allowed",
   "ERR DB capacity quota exceeded",
+  // Valkey GLIDE rewords the codes.
+  "OOM: command not allowed when used memory > 'maxmemory'.",
+  "An error was signalled by the server: - ReadOnly: You can't write against a read only replica.",
 ])("with the reply %j,", (reply) => {
   let isRejecting: boolean;
   let rejecting: RedisNode;
@@ -185,6 +188,23 @@ it("a candidate of a CounterElection learns within 2 s that its server is down, 
   expect(warn).toHaveBeenCalledTimes(1);
   await vi.advanceTimersByTimeAsync(10_000);
   expect(warn).toHaveBeenCalledTimes(2);
+  shutdown.abort();
+  await vi.advanceTimersByTimeAsync(2_000);
+  await running;
+});
+
+it("a CounterElection warns only of the first of several short failures", async () => {
+  const node = nodes[0] as MemoryNode;
+  const election = new CounterElection(node, "jobs", { termMs: 2_000, retryPeriodMs: 100 });
+  const shutdown = new AbortController();
+  const running = election.run(() => {}, { signal: shutdown.signal });
+  for (let failover = 0; failover < 3; failover++) {
+    node.kill();
+    await vi.advanceTimersByTimeAsync(300);
+    node.restart({ persistence: "all" });
+    await vi.advanceTimersByTimeAsync(70_000);
+  }
+  expect(warn).toHaveBeenCalledTimes(1);
   shutdown.abort();
   await vi.advanceTimersByTimeAsync(2_000);
   await running;

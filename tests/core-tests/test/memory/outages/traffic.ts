@@ -44,7 +44,7 @@ interface Kind {
 const LOCKS = [["a"], ["b"], ["a", "b"]];
 const semaphore = (redlock: Redlock) => new Semaphore(redlock, "api", 3);
 const document = (redlock: Redlock, chance: Chance) =>
-  new ReadWriteLock(redlock, "document")[chance.pick(["read", "write"] as const)];
+  new ReadWriteLock(redlock, "document")[chance.pick(["read", "write"] as const)] as core.NamedLock;
 const hasRun = ({ ran }: { ran: boolean }) => ran;
 
 const KINDS: Record<string, Kind> = {
