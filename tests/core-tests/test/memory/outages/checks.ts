@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it } from "vitest";
 import { times } from "../../../tools/workloads/loads.ts";
 import { type Call, FAULT_NAMES, type History, runTraffic } from "./traffic.ts";
 
@@ -34,6 +34,14 @@ function findInformedCalls({ calls, findings, outage }: History): Call[] {
 
 /** Defines a test for each fault and each of `count` seeds. Odd seeds use HTTP, and even ones use connections. */
 export function testSeeds(first: number, count: number): void {
+  // Thousands of errors are made and thrown away.
+  const { stackTraceLimit } = Error;
+  beforeAll(() => {
+    Error.stackTraceLimit = 0;
+  });
+  afterAll(() => {
+    Error.stackTraceLimit = stackTraceLimit;
+  });
   const runs = FAULT_NAMES.flatMap((fault) => times(count, (at) => ({ fault, seed: first + at })));
   it.each(runs)(
     "calls get true errors while most servers $fault, and work resumes afterwards: seed $seed",
