@@ -128,7 +128,7 @@ export interface Call {
 }
 
 /** An attempt for which a majority has failed. */
-export interface Finding {
+interface Finding {
   readonly process: number;
   readonly resources: readonly string[];
   readonly atMs: number;
