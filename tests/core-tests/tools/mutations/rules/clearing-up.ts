@@ -47,7 +47,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "the release after a late grant",
     violates: ["leftover"],
     where: "KeyRelease.onLateAnswer",
-    anchor: 'outcome === "granted" && this.#$mayHaveOvertaken(index)',
+    anchor: "$hasSetKeys && this.#$mayHaveOvertaken(index)",
     replacement: "false",
   },
   {
