@@ -80,3 +80,21 @@ describe.each<[string, (world: World, redlock: core.Redlock) => Lock]>([
     },
   );
 });
+
+it.each([23_000, 37_000, 61_000])(
+  "over HTTP, a call that already stood in line gets its permit within 6 s after a hang of %i ms",
+  async (hangMs) => {
+    const world = new World(core, "pollers", [20], hangMs);
+    const server = world.network.servers[0]!;
+    // This permit expires during the hang, so the server has never seen the script of a release.
+    await world.run(new core.Semaphore(world.start(), "api", 1).acquire());
+    const waiting = new core.Semaphore(world.start({ waitMs }), "api", 1).acquire();
+    await world.clock.advance(1_000);
+    server.hang();
+    await world.clock.advance(hangMs);
+    server.resume();
+    const resumedMs = world.clock.now;
+    await world.run(waiting);
+    expect(world.clock.now - resumedMs).toBeLessThan(6_000);
+  },
+);
