@@ -1,4 +1,4 @@
-import { ReadWriteLock, type Redlock, Semaphore, type UsingOptions } from "@redlatch/core";
+import { once, ReadWriteLock, type Redlock, Semaphore, type UsingOptions } from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { times } from "../../../tools/workloads/loads.ts";
 import { Deployment } from "../deployment.ts";
@@ -21,6 +21,7 @@ const CALLS: Record<string, (redlock: Redlock, options: UsingOptions<false>) => 
     new Semaphore(redlock, "a", 2).using({ ...options, weight: 2 }, work),
   "a read lock": (redlock, options) => new ReadWriteLock(redlock, "a").read.using(options, work),
   "a write lock": (redlock, options) => new ReadWriteLock(redlock, "a").write.using(options, work),
+  once: (redlock, { waitMs }) => once(redlock, "a", { keepMs: 1_000, waitMs }, work),
 };
 
 function startDeployment() {

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { times } from "../../../tools/workloads/loads.ts";
-import { type Call, FAULT_NAMES, type History, runTraffic } from "./traffic.ts";
+import { type Call, FAULT_NAMES, type History, KIND_NAMES, runTraffic } from "./traffic.ts";
 
 /** How long a process must remember that an attempt has found an outage. */
 const REMEMBERED_MS = 5_000;
@@ -51,6 +51,9 @@ export function testSeeds(first: number, count: number): void {
 
       const informed = findInformedCalls(history);
       expect(informed.length).toBeGreaterThan(20);
+      const checkedKinds = new Set(informed.map(({ kind }) => kind));
+      const unchecked = KIND_NAMES.filter((kind) => !checkedKinds.has(kind));
+      expect.soft(unchecked, "kinds of call that the outage has not reached").toEqual([]);
       const blaming = informed.filter(({ outcome }) => outcome !== "QUORUM_UNREACHABLE");
       expect.soft(blaming, "calls that blame a holder, or skip their work").toEqual([]);
 

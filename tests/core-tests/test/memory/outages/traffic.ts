@@ -34,7 +34,7 @@ interface Request {
 }
 
 interface Kind {
-  /** The resources among which a call chooses. */
+  /** The resources among which a call chooses, as its events name them. */
   readonly choices: readonly string[][];
   readonly isTry?: boolean;
   /** Resolves with false if the call has skipped its work. */
@@ -77,14 +77,18 @@ const KINDS: Record<string, Kind> = {
     call: ({ redlock, chance, work }) => document(redlock, chance).tryUsing(work).then(hasRun),
   },
   once: {
-    choices: [["page"]],
+    choices: [["once:page"]],
     call: ({ redlock, waitMs, work }) => once(redlock, "page", { keepMs: 50, waitMs }, work),
   },
   runScheduled: {
-    choices: [["job"]],
+    choices: [["scheduled:job"]],
     isTry: true,
-    call: ({ redlock, chance, work }) =>
-      runScheduled(redlock, "job", `run-${chance.below(1e9)}`, work).then(hasRun),
+    call({ redlock, waitMs, chance, work }) {
+      const run = `run-${chance.below(1e9)}`;
+      // With a job's longer default TTL, a key can outlast the outage: see "Releases during an outage" in the reference.
+      const options = { outageWaitMs: waitMs, ttlMs: 10_000 };
+      return runScheduled(redlock, "job", run, options, work).then(hasRun);
+    },
   },
   tryAcquireOrExtendByOwner: {
     choices: [["seat"]],
@@ -92,6 +96,11 @@ const KINDS: Record<string, Kind> = {
     call: ({ redlock }) => tryAcquireOrExtendByOwner(redlock, "seat", { owner: "a", ttlMs: 5_000 }),
   },
 };
+
+export const KIND_NAMES = Object.keys(KINDS);
+
+/** Each scheduled run has its own resource, which counts as that of its job. */
+const dropRun = (resource: string) => resource.replace(/:run-\d+$/, "");
 
 const full = new WeakSet<MemoryNode>();
 
@@ -159,7 +168,8 @@ export async function runTraffic(fault: Fault, seed: number): Promise<History> {
     const redlock = world.start();
     redlock.on("attempt", ({ resources, votes }) => {
       const failed = votes.filter(({ outcome }) => outcome === "failed");
-      if (failed.length >= quorum) history.findings.push({ process, resources, atMs: clock.now });
+      if (failed.length >= quorum)
+        history.findings.push({ process, resources: resources.map(dropRun), atMs: clock.now });
     });
     return redlock;
   });
