@@ -35,10 +35,10 @@ it("a lock that was released during an outage does not outlast its TTL", async (
   expect(await run(measureSkipping(8_500, 10_000))).toBeLessThan(2_100);
 });
 
-/** Stands for 2 MB, because the memory node would be slow with a value of that size. */
+/** Stands for 200 kB, because the memory node would be slow with many values of that size. */
 const VALUE = "a large value";
-/** How long 2 MB take at 100 Mbit/s. */
-const SENDING_MS = 160;
+/** How long 200 kB take at 100 Mbit/s. */
+const SENDING_MS = 16;
 
 /** A server whose commands share a link, so that each waits for the values before it. */
 class DistantServer extends Server {
@@ -67,7 +67,7 @@ async function countFailures(calls: number, options: RedlockOptions = {}): Promi
 
 it("a batch of once fails if its values take too long to send, unless it is smaller or has a longer timeout", async () => {
   useFakeTimers();
-  expect(await run(countFailures(20))).toBeGreaterThan(0);
-  expect(await run(countFailures(2))).toBe(0);
-  expect(await run(countFailures(20, { nodeTimeoutMs: 5_000, ttlMs: 25_000 }))).toBe(0);
+  expect(await run(countFailures(200))).toBeGreaterThan(0);
+  expect(await run(countFailures(20))).toBe(0);
+  expect(await run(countFailures(200, { nodeTimeoutMs: 5_000, ttlMs: 25_000 }))).toBe(0);
 });
