@@ -22,6 +22,9 @@ const PATIENT_MS = 120_000;
 
 const WAITS_MS = [0, 0, 100, 400, 2_000, 2_000, 10_000, PATIENT_MS];
 
+/** Each has one candidate, whose pause no other call ends. A single election could retry in time by chance. */
+const ELECTIONS = 6;
+
 const BEFORE_OUTAGE_MS = 2_000;
 const AFTER_OUTAGE_MS = 15_000;
 
@@ -205,10 +208,12 @@ export async function runTraffic(fault: Fault, seed: number): Promise<History> {
     );
   }
 
-  async function campaign(redlock: Redlock, process: number): Promise<void> {
+  async function campaign(index: number): Promise<void> {
+    const process = index % processes.length;
+    const name = `leader:${index}`;
     await world.sleep(chance.between(outage.fromMs, outage.untilMs));
-    await record({ kind: "election", process, resources: ["leader"], isPatient: true }, (work) =>
-      new Election(redlock, "leader").run(work, { once: true }),
+    await record({ kind: "election", process, resources: [name], isPatient: true }, (work) =>
+      new Election(processes[process]!, name).run(work, { once: true }),
     );
   }
 
@@ -225,7 +230,7 @@ export async function runTraffic(fault: Fault, seed: number): Promise<History> {
     Promise.all([
       ...network.servers.slice(0, chance.whole(quorum, serverCount)).map(fail),
       ...times(callCount, () => arrive(chance.between(0, trafficMs))),
-      campaign(processes[0]!, 0),
+      ...times(ELECTIONS, campaign),
     ]),
   );
   return history;
