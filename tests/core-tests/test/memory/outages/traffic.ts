@@ -22,7 +22,7 @@ const PATIENT_MS = 120_000;
 
 const WAITS_MS = [0, 0, 100, 400, 2_000, 2_000, 10_000, PATIENT_MS];
 
-/** Each has one candidate, whose pause no other call ends. A single election could retry in time by chance. */
+/** Each election has one candidate. With a single election, a long pause could end in time by chance. */
 const ELECTIONS = 6;
 
 const BEFORE_OUTAGE_MS = 2_000;
@@ -102,7 +102,7 @@ const KINDS: Record<string, Kind> = {
 
 export const KIND_NAMES = Object.keys(KINDS);
 
-/** Each scheduled run has its own resource, which counts as that of its job. */
+/** Each scheduled run has its own resource. The checks treat all runs of a job as one resource. */
 const dropRun = (resource: string) => resource.replace(/:run-\d+$/, "");
 
 const full = new WeakSet<MemoryNode>();
