@@ -1,3 +1,4 @@
+import { isOutOfMemory } from "../base/error-kinds.ts";
 import type { Events } from "../base/events.ts";
 import type { FailedVote } from "../base/vote.ts";
 import type { Warnings } from "../base/warnings.ts";
@@ -9,6 +10,14 @@ export const WARN_AFTER_MS = 750;
 
 /** A node that rejects locks still denies those that are held. So a denial ends its rejections only after this time. */
 const DENIAL_COUNTS_AFTER_MS = 5_000;
+
+/** A node counts as full if it keeps running out of memory for this long, and never stops for this long. */
+const FULL_AFTER_MS = 5_000;
+
+interface Series {
+  readonly firstMs: number;
+  readonly lastMs: number;
+}
 
 interface WarningHost {
   readonly clock: Clock;
@@ -30,7 +39,9 @@ export class FailureWarning {
   /** While the node has not answered since a failure: the warning that is due. */
   #pending: PendingWarning | undefined;
   /** While it rejects locks. Such a node answers other commands, so an answer does not end this. */
-  #rejections: { readonly firstMs: number; readonly lastMs: number } | undefined;
+  #rejections: Series | undefined;
+  /** The latest rejections for lack of memory. A full node still grants read locks, so a grant does not end this. */
+  #memoryErrors: Series | undefined;
 
   constructor(host: WarningHost) {
     this.#host = host;
@@ -52,6 +63,7 @@ export class FailureWarning {
     const firstMs = this.#rejections?.firstMs ?? lastMs;
     this.#rejections = { firstMs, lastMs };
     if (lastMs > firstMs + WARN_AFTER_MS) this.#print(vote);
+    if (isOutOfMemory(vote.cause)) this.#noteMemoryError(vote);
   }
 
   /** Notes that the node has denied an acquisition. A process that only waits for a holder gets no other answer. */
@@ -75,6 +87,15 @@ export class FailureWarning {
 
   noteRecovery(): void {
     this.#rejections = undefined;
+  }
+
+  #noteMemoryError(vote: FailedVote): void {
+    const previous = this.#memoryErrors;
+    const lastMs = this.#nowMs();
+    const isSameSeries = previous !== undefined && lastMs <= previous.lastMs + FULL_AFTER_MS;
+    const firstMs = isSameSeries ? previous.firstMs : lastMs;
+    this.#memoryErrors = { firstMs, lastMs };
+    if (lastMs > firstMs + FULL_AFTER_MS) this.#print(vote);
   }
 
   #schedule(vote: FailedVote): PendingWarning {

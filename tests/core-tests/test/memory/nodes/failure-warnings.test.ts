@@ -142,6 +142,22 @@ describe("with a node that rejects locks and answers other commands,", () => {
     expect(warn).toHaveBeenCalledTimes(1);
   });
 
+  it.each([
+    { text: "OOM command not allowed", seconds: 8, warnings: 1 },
+    { text: "OOM command not allowed", seconds: 4, warnings: 0 },
+    { text: "READONLY You can't write against a read only replica.", seconds: 8, warnings: 0 },
+  ])(
+    "a server that alternates between grants and $text for $seconds s causes $warnings warnings",
+    async ({ text, seconds, warnings }) => {
+      reply = text;
+      for (let step = 0; step < 2 * seconds; step++) {
+        isRejecting = step % 2 === 0;
+        await countWarnings(500, 100);
+      }
+      expect(warn).toHaveBeenCalledTimes(warnings);
+    },
+  );
+
   it("a process that only waits for a holder prints nothing of two rejections of 300 ms", async () => {
     await new Redlock(nodes).acquire("a", { ttlMs: 60_000 });
     for (let step = 0; step < 100; step++) {

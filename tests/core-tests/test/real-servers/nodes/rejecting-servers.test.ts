@@ -1,4 +1,5 @@
-import { Election } from "@redlatch/core";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Election, ReadWriteLock } from "@redlatch/core";
 import type { RealServer } from "@redlatch/test-servers";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { allAdapters } from "../harness/adapters.ts";
@@ -35,5 +36,20 @@ for (const harness of allAdapters(10_000)) {
         expect(line).not.toContain("password");
       },
     );
+
+    it("a full server is named although it still grants read locks", async () => {
+      const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+      onTestFinished(() => warn.mockRestore());
+      const { servers } = await bed.startMore(1);
+      const redlock = bed.redlock(await bed.connectedNodes(servers));
+      const { read } = new ReadWriteLock(redlock, "document");
+      await servers[0]!.command("CONFIG", "SET", "maxmemory", "1");
+
+      for (let step = 0; step < 150 && warn.mock.calls.length === 0; step++) {
+        await expect(redlock.tryAcquire("a")).rejects.toThrow("OOM");
+        await read.using(() => sleep(100));
+      }
+      expect(warn.mock.calls).toEqual([[expect.stringMatching(/rejects locks .*OOM/)]]);
+    });
   });
 }
