@@ -11,7 +11,7 @@ export const WARN_AFTER_MS = 750;
 /** A node that rejects locks still denies those that are held. So a denial ends its rejections only after this time. */
 const DENIAL_COUNTS_AFTER_MS = 5_000;
 
-/** A node counts as full if it keeps running out of memory for this long, and never stops for this long. */
+/** A node counts as full once its OOM errors span this time. A longer gap between two errors starts a new series. */
 const FULL_AFTER_MS = 5_000;
 
 interface Series {

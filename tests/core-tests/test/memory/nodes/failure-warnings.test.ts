@@ -147,7 +147,7 @@ describe("with a node that rejects locks and answers other commands,", () => {
     { text: "OOM command not allowed", seconds: 4, warnings: 0 },
     { text: "READONLY You can't write against a read only replica.", seconds: 8, warnings: 0 },
   ])(
-    "a server that alternates between grants and $text for $seconds s causes $warnings warnings",
+    "if a server alternates between grants and $text for $seconds s, the number of warnings is $warnings",
     async ({ text, seconds, warnings }) => {
       reply = text;
       for (let step = 0; step < 2 * seconds; step++) {
