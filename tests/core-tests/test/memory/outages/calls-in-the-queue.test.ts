@@ -13,16 +13,18 @@ const outcome = (call: Promise<unknown>): Promise<string> =>
     (error) => error.code,
   );
 
-const CALLS: Record<string, (redlock: Redlock, options: UsingOptions<false>) => Promise<void>> = {
-  "a lock": (redlock, options) => redlock.using("a", options, work),
-  "two resources": (redlock, options) => redlock.using(["a", "b"], options, work),
-  "a permit": (redlock, options) => new Semaphore(redlock, "a", 2).using(options, work),
-  "two permits": (redlock, options) =>
-    new Semaphore(redlock, "a", 2).using({ ...options, weight: 2 }, work),
-  "a read lock": (redlock, options) => new ReadWriteLock(redlock, "a").read.using(options, work),
-  "a write lock": (redlock, options) => new ReadWriteLock(redlock, "a").write.using(options, work),
-  once: (redlock, { waitMs }) => once(redlock, "a", { keepMs: 1_000, waitMs }, work),
-};
+const CALLS: Record<string, (redlock: Redlock, options: UsingOptions<false>) => Promise<unknown>> =
+  {
+    "a lock": (redlock, options) => redlock.using("a", options, work),
+    "two resources": (redlock, options) => redlock.using(["a", "b"], options, work),
+    "a permit": (redlock, options) => new Semaphore(redlock, "a", 2).using(options, work),
+    "two permits": (redlock, options) =>
+      new Semaphore(redlock, "a", 2).using({ ...options, weight: 2 }, work),
+    "a read lock": (redlock, options) => new ReadWriteLock(redlock, "a").read.using(options, work),
+    "a write lock": (redlock, options) =>
+      new ReadWriteLock(redlock, "a").write.using(options, work),
+    once: (redlock, { waitMs }) => once(redlock, "a", { keepMs: 1_000, waitMs }, work),
+  };
 
 function startDeployment() {
   const deployment = new Deployment(1);
