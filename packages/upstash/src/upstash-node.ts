@@ -28,8 +28,8 @@ export interface UpstashNodeOptions {
  * The adapter uses the client's URL, token, headers and fetch options, and sends its own requests. Commands of one tick
  * share a request. The client's retries, `signal`, `use()`, pipelines and deserialisation do not affect lock commands.
  *
- * The adapter calls `fetch` once for each request, but Deno's `fetch` sends it again if a reused connection is reset. A
- * release can then report a false loss, and a key can stay until it expires.
+ * The adapter calls `fetch` once for each request, but Deno's `fetch` repeats it if a reused connection is closed or
+ * reset. A release can then report a false loss, and a key can stay until it expires.
  *
  * The client gets the sync token of each acquisition, so that its reads see what the previous holder has written.
  *
