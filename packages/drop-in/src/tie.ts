@@ -1,4 +1,4 @@
-import { quorumSize, type Vote } from "@redlatch/core/internal";
+import { hasNoReplyYet, quorumSize, type Vote } from "@redlatch/core/internal";
 import { Failure } from "./failure.ts";
 import { sleep } from "./timing.ts";
 
@@ -27,9 +27,7 @@ export async function repeatWhileTied<Value>(
 
 /** Whether a server has denied, but the silent ones could still complete a majority. */
 export function isTie(votes: readonly Vote[], total: number): boolean {
-  const against = votes.filter((vote) => vote.outcome !== "granted" && !isSilent(vote));
+  const against = votes.filter((vote) => vote.outcome !== "granted" && !hasNoReplyYet(vote));
   const isDenied = against.some(({ outcome }) => outcome === "denied");
   return isDenied && total - against.length >= quorumSize(total);
 }
-
-const isSilent = (vote: Vote): boolean => vote.outcome === "failed" && vote.reason !== undefined;

@@ -60,6 +60,10 @@ export interface FailedVote {
 export const isSkipped = (vote: Vote): boolean =>
   vote.outcome === "failed" && vote.reason === "skipped";
 
+/** Whether the vote only stands in for a reply that neither the node nor its driver has given so far. */
+export const hasNoReplyYet = (vote: Vote): boolean =>
+  vote.outcome === "failed" && vote.reason !== undefined;
+
 /** The answer of one node. */
 export type Vote = GrantedVote | DeniedVote | FailedVote;
 
