@@ -17,6 +17,9 @@ import {
 } from "@redlatch/core/internal";
 import { Failure } from "./failure.ts";
 
+/** A new lease is late if less than this part of its TTL is left. */
+const LATE_SHARE = 1 / 4;
+
 /**
  * A lock that is held. It has a timer only while somebody watches it: some programs never release their locks, and those
  * must not stay in memory until they expire.
@@ -46,6 +49,14 @@ export class Lease extends BaseLease {
   /** The votes on the acquisition, or on the last extension. */
   get votes(): readonly Vote[] {
     return receivedVotes(this.#votes);
+  }
+
+  /**
+   * Whether the grant took so long that the lease could expire before its first automatic extension. The program would
+   * then be told of a loss, although the servers have only just set the keys.
+   */
+  get isLate(): boolean {
+    return this.remainingMs() < this.settings.ttlMs * LATE_SHARE;
   }
 
   /** Attempts once to extend the lease. */

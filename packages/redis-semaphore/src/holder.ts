@@ -104,7 +104,7 @@ export class Holder {
 
   /** Takes over a lock that another process has acquired with the same identifier. */
   async takeOver(): Promise<boolean> {
-    const isHeld = await this.#start(() => takeOver(this.#createClaim(NO_TOKEN.value)));
+    const isHeld = await this.#start(() => this.#attemptTakeOver());
     // Restores it on servers that have lost it.
     if (isHeld && this.#nodeGroup.nodes.length > 1) this.#lease?.extend();
     return isHeld;
@@ -171,24 +171,43 @@ export class Holder {
 
   #attemptAtOnce(primitive: HolderPrimitive, waitForVotes: WaitForVotes): Promise<Lease | Failure> {
     const claim = this.#createClaim(this.#identifier, primitive);
-    const result = attempt(claim, waitForVotes);
+    const result = this.#attempt(claim, waitForVotes);
     this.#attemptWithoutToken = result;
     return result;
   }
 
   async #attemptAndConfirm(waitForVotes: WaitForVotes): Promise<Lease | Failure> {
-    const { confirm, ignoresToken, remove } = this.#primitive;
     if (this.#attemptWithoutToken) await this.#attemptWithoutToken;
     const claim = this.#createClaim(CORE_SETTINGS.random.token());
+    return this.#attempt(claim, waitForVotes, this.#primitive.confirm);
+  }
+
+  /** Leaves no keys behind if it fails. */
+  async #attempt(
+    claim: Claim,
+    waitForVotes: WaitForVotes,
+    confirm?: HolderPrimitive["confirm"],
+  ): Promise<Lease | Failure> {
     const lease = await attempt(claim, waitForVotes);
-    if (lease instanceof Failure || !confirm) return lease;
-    const confirmed = await confirm(lease);
-    if (confirmed === lease) return lease;
+    if (lease instanceof Failure) return lease;
+    let result = confirm ? await confirm(lease) : lease;
+    if (result === lease && needsRefreshFirst(lease)) result = await lease.extend();
+    if (result === lease) return lease;
+    const { ignoresToken, remove } = claim.primitive as HolderPrimitive;
     lease.letGo();
     claim.release();
     // Some servers may have replaced the token already.
     if (!ignoresToken) this.#run(remove, lease);
-    return confirmed;
+    return result;
+  }
+
+  /** Leaves the other process's keys as they are if it fails. */
+  async #attemptTakeOver(): Promise<Lease | Failure> {
+    const lease = await takeOver(this.#createClaim(NO_TOKEN.value));
+    if (lease instanceof Failure || !needsRefreshFirst(lease)) return lease;
+    const result = await lease.extend();
+    if (result !== lease) lease.letGo();
+    return result;
   }
 
   #createClaim(value: string, primitive = this.#primitive, settings = this.#coreSettings): Claim {
@@ -244,6 +263,9 @@ export class Holder {
 
 const NO_TOKEN = { value: "no token", fence: undefined };
 const RELEASED = new Error("released");
+
+/** Whether a new lease must be refreshed before the program gets it. By default, its loss would end the process. */
+const needsRefreshFirst = (lease: Lease): boolean => lease.extender.isAutomatic && lease.isLate;
 
 const findFailure = (votes: readonly Vote[]): FailedVote | undefined =>
   votes.find((vote) => vote.outcome === "failed");

@@ -226,7 +226,9 @@ export class Redlock extends EventEmitter {
       throw new Error(
         `The duration must exceed automaticExtensionThreshold (${automaticExtensionThreshold}) by at least 100 ms, got ${duration}.`,
       );
-    const lock = await this.acquire(resources, duration, { ...settings, ...resolved });
+    const acquire = () => this.acquire(resources, duration, { ...settings, ...resolved });
+    let lock = await acquire();
+    if (Lock.findHolding(lock)?.lease?.isLate) lock = await extendOrReplace(lock, ttlMs, acquire);
     const renewal = new Renewal(lock, ttlMs, resolved, (held) => Lock.findHolding(held)?.lease);
     try {
       const value = await routine(renewal.signal);
@@ -240,6 +242,22 @@ export class Redlock extends EventEmitter {
       // The lock expires anyway, so this error must not replace the result.
       await renewal.release().catch(() => {});
     }
+  }
+}
+
+/** Extends a lock that has arrived late. If that fails, releases it and acquires a new one. */
+async function extendOrReplace(
+  lock: Lock,
+  ttlMs: number,
+  acquire: () => Promise<Lock>,
+): Promise<Lock> {
+  try {
+    return await lock.extend(ttlMs);
+  } catch {
+    // No routine has run under this lock, so its loss is not worth a warning.
+    Lock.findHolding(lock)?.acknowledgeLoss();
+    await lock.release().catch(() => {});
+    return acquire();
   }
 }
 

@@ -170,3 +170,21 @@ it("`using` without a routine is refused before it locks", async () => {
   await expect(redlock.using(["a"], 8_000, {})).rejects.toThrow("using needs a routine to run.");
   expect(client.sentAtMs()).toEqual([]);
 });
+
+it.each([
+  { leftMs: 15, acquisitions: 1 },
+  { leftMs: 3, acquisitions: 2 },
+])(
+  "a routine keeps its lock, without a warning, if the first grant arrives with $leftMs ms left",
+  async ({ leftMs, acquisitions }) => {
+    const warn = vi.spyOn(console, "warn");
+    const { client, redlock } = setUp();
+    client.delayMs = 10;
+    client.server.hang();
+    sleep(7_998 - leftMs - client.delayMs).then(() => client.server.resume());
+    expect(await finish(redlock.using(["a"], 8_000, work(20_000)))).toBeUndefined();
+    expect(client.sentAtMs(/ACQUIRE/)).toHaveLength(acquisitions);
+    expect(client.keys()).toEqual([]);
+    expect(warn).not.toHaveBeenCalled();
+  },
+);
