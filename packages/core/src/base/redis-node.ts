@@ -69,7 +69,8 @@ export interface RedisNode {
    * Sends a command. Resolves with Redis' reply, or rejects with Redis' error. Three properties of an error help
    * the core:
    *
-   * - `code: "NOT_SENT"`: the command was certainly not executed and never will be. The core sends no release for it.
+   * - `code: "NOT_SENT"`: the command was certainly not executed and never will be. The core sends no release for it,
+   *   and repeats a release that fails in this way sooner than others.
    * - `isConnectionLost: true`: the connection ended before the answer, and the next command opens a new one. An
    *   acquisition that has time left retries immediately: up to twice, or once in a Cloudflare Worker.
    * - `hasRun: true`: the server has executed the command, but its reply must not count. One release is enough then.

@@ -89,6 +89,10 @@ export const mute: Fault = (_, execute) => {
 
 export const refused: Fault = ({ node }) => Promise.reject(new Error(`ECONNREFUSED ${node}`));
 
+/** The error of a driver that has certainly not sent a command. */
+export const notSent = (message = "connect ECONNREFUSED"): Error =>
+  Object.assign(new Error(message), { code: "NOT_SENT" });
+
 /** Executed at once, answered after `ms`. */
 export const slowReply =
   (clock: Clock, ms: number): Fault =>

@@ -3,13 +3,11 @@ import * as core from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { permit, plainLock, reader, result, writer } from "../../../tools/workloads/loads.ts";
 import { type Lock, World } from "../../../tools/workloads/world.ts";
-import { late, only, pause } from "../recording-node.ts";
+import { late, notSent, only, pause } from "../recording-node.ts";
 import { createSetup } from "../test-setup.ts";
 
-const notSent = () => Object.assign(new Error("the server does not answer"), { code: "NOT_SENT" });
-
 describe.each([
-  ["the driver's full backlog", notSent],
+  ["the driver's full backlog", () => notSent("the server does not answer")],
   ["the server", () => new Error("BUSY Redis is busy running a script")],
 ])("if %s has refused every undo,", (_, createRefusal) => {
   /** The acquisition is answered after 20 s, when its undo is no longer repeated. */

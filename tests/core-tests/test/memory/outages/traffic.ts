@@ -14,6 +14,7 @@ import { Chance } from "@redlatch/testing/simulator";
 import { findScriptKind } from "../../../../../packages/core/test/scripts.ts";
 import { times } from "../../../tools/workloads/loads.ts";
 import { World } from "../../../tools/workloads/world.ts";
+import { notSent } from "../recording-node.ts";
 
 /* Random calls of every kind arrive in several processes, while a majority of the servers fails and then returns. */
 
@@ -88,9 +89,7 @@ const KINDS: Record<string, Kind> = {
     isTry: true,
     call({ redlock, waitMs, chance, work }) {
       const run = `run-${chance.below(1e9)}`;
-      // With a job's longer default TTL, a key can outlast the outage: see "Releases during an outage" in the reference.
-      const options = { outageWaitMs: waitMs, ttlMs: 10_000 };
-      return runScheduled(redlock, "job", run, options, work).then(hasRun);
+      return runScheduled(redlock, "job", run, { outageWaitMs: waitMs }, work).then(hasRun);
     },
   },
   tryAcquireOrExtendByOwner: {
@@ -165,7 +164,7 @@ export async function runTraffic(fault: Fault, seed: number): Promise<History> {
   };
   const history: History = { outage, calls: [], findings: [] };
   const quorum = Math.floor(serverCount / 2) + 1;
-  for (const server of network.servers) rejectLocksWhileFull(server);
+  for (const server of network.servers) rejectCommandsInFaults(server);
 
   const processes = times(chance.whole(2, 3), (process) => {
     const redlock = world.start();
@@ -236,10 +235,13 @@ export async function runTraffic(fault: Fault, seed: number): Promise<History> {
   return history;
 }
 
-function rejectLocksWhileFull(server: MemoryNode): void {
+function rejectCommandsInFaults(server: MemoryNode): void {
   const send = server.send.bind(server);
-  server.send = (command) =>
-    full.has(server) && findScriptKind(command) === "acquire"
-      ? Promise.reject(new Error("OOM command not allowed when used memory > 'maxmemory'."))
-      : send(command);
+  server.send = (command) => {
+    // The adapters know that a refused connection has carried no command.
+    if (server.state === "down") return Promise.reject(notSent());
+    if (full.has(server) && findScriptKind(command) === "acquire")
+      return Promise.reject(new Error("OOM command not allowed when used memory > 'maxmemory'."));
+    return send(command);
+  };
 }

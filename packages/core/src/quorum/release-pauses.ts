@@ -1,0 +1,53 @@
+import type { NodeGroup } from "../nodes/node-group.ts";
+
+/** After a release that was not sent, the pause is this part of the time so far. */
+const UNSENT_PAUSE_SHARE = 1 / 8;
+
+/**
+ * The pauses between the repeated releases on one node. They begin at one timeout and double, because a failed release
+ * may have cost the server work or a Worker one of its requests, may wait in a client's queue, or may only be slow.
+ */
+export class ReleasePauses {
+  readonly #nodeGroup: NodeGroup;
+  readonly #timeoutMs: number;
+  /** By the monotonic clock. */
+  readonly #startMs: number;
+  #nextPauseMs: number;
+  #endSleep: (() => void) | undefined;
+  #cancelEarlyEnd: (() => void) | undefined;
+
+  constructor(nodeGroup: NodeGroup, timeoutMs: number) {
+    this.#nodeGroup = nodeGroup;
+    this.#timeoutMs = timeoutMs;
+    this.#startMs = nodeGroup.clock.monotonicMs();
+    this.#nextPauseMs = timeoutMs;
+  }
+
+  /** Pauses until the next release is due, or the keys expire after `leftMs`. Once they have, pauses for one timeout. */
+  async wait(leftMs: number): Promise<void> {
+    const pauseMs = leftMs > 0 ? Math.min(this.#nextPauseMs, leftMs) : this.#timeoutMs;
+    this.#nextPauseMs *= 2;
+    await this.#nodeGroup.background.sleep(pauseMs, (end) => {
+      this.#endSleep = end;
+    });
+    this.#cancelEarlyEnd?.();
+  }
+
+  /**
+   * Shortens the current pause, because the driver has not sent the latest release. Trying again costs the server
+   * nothing, and a server that restarts with its data would otherwise keep the keys for as long again as it was down.
+   */
+  noteUnsent(): void {
+    const { clock, background } = this.#nodeGroup;
+    const elapsedMs = clock.monotonicMs() - this.#startMs;
+    const pauseMs = Math.max(this.#timeoutMs, elapsedMs * UNSENT_PAUSE_SHARE);
+    this.#nextPauseMs = 2 * pauseMs;
+    this.#cancelEarlyEnd?.();
+    this.#cancelEarlyEnd = background.schedule(pauseMs, () => this.end());
+  }
+
+  /** Ends the current pause. */
+  end(): void {
+    this.#endSleep?.();
+  }
+}
