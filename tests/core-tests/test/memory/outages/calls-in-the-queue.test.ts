@@ -97,6 +97,17 @@ it("a failed try does not shorten how long the outage of a pausing call counts",
   await deployment.run(Promise.all([light, heavy]));
 });
 
+it("a call for two resources reports the outage of one while the call in front of it has no answer", async () => {
+  const { deployment, server } = startDeployment();
+  const redlock = deployment.redlock();
+  server.hang();
+  await deployment.run(outcome(redlock.tryUsing("a", work)));
+  const unanswered = outcome(redlock.using("b", { waitMs: 2_000 }, work));
+  const both = outcome(redlock.using(["a", "b"], { waitMs: 300 }, work));
+  expect(await deployment.run(both)).toBe("QUORUM_UNREACHABLE");
+  await deployment.run(unanswered);
+});
+
 it("a holder in the same process is named in an outage, too", async () => {
   const { deployment, server } = startDeployment();
   const semaphore = new Semaphore(deployment.redlock({ waitMs: 0 }), "a", 2);
@@ -161,6 +172,15 @@ describe("after an outage", () => {
   it("no call reports the outage of another resource, which may be on another shard", async () => {
     const { deployment, redlock } = await sufferOutage();
     expect(await giveUpBehindFirstAttempt(deployment, redlock, "b")).toBe("RESOURCE_HELD");
+  });
+
+  it("a call for two resources blames the holder if Redis has denied the call in front of it", async () => {
+    const { deployment, redlock } = await sufferOutage();
+    await deployment.run(deployment.redlock().acquire("b"));
+    const denied = outcome(redlock.using("b", { waitMs: 2_000 }, work));
+    const both = outcome(redlock.using(["a", "b"], { waitMs: 1_000 }, work));
+    expect(await deployment.run(both)).toBe("RESOURCE_HELD");
+    await deployment.run(denied);
   });
 
   it("a weighted call that has failed in an outage does not pass that on while it waits for its turn", async () => {
