@@ -69,7 +69,8 @@ export interface RedlockEvents {
   nodeFailed: { readonly node: string; readonly cause: Error };
   /**
    * A failed node answers again. A node that was refusing acquisitions, for example because it was out of memory,
-   * counts as recovered once it grants a lock or has refused none for a minute.
+   * counts as recovered once it grants a lock or has refused none for a minute. A Cluster that fails again within five
+   * seconds of a recovery stays failed until it has gone five seconds without a failure.
    */
   nodeRecovered: { readonly node: string };
   /**

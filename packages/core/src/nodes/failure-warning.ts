@@ -1,4 +1,3 @@
-import { isOutOfMemory } from "../base/error-kinds.ts";
 import type { Events } from "../base/events.ts";
 import type { FailedVote } from "../base/vote.ts";
 import type { Warnings } from "../base/warnings.ts";
@@ -11,8 +10,8 @@ export const WARN_AFTER_MS = 750;
 /** A node that rejects locks still denies those that are held. So a denial ends its rejections only after this time. */
 const DENIAL_COUNTS_AFTER_MS = 5_000;
 
-/** A node counts as full once its OOM errors span this time. A longer gap between two errors starts a new series. */
-const FULL_AFTER_MS = 5_000;
+/** Partial failures are worth a warning once they span this time. A longer gap between two starts a new series. */
+const PARTIAL_FAILURE_SPAN_MS = 5_000;
 
 interface Series {
   readonly firstMs: number;
@@ -40,8 +39,8 @@ export class FailureWarning {
   #pending: PendingWarning | undefined;
   /** While it rejects locks. Such a node answers other commands, so an answer does not end this. */
   #rejections: Series | undefined;
-  /** The latest rejections for lack of memory. A full node still grants read locks, so a grant does not end this. */
-  #memoryErrors: Series | undefined;
+  /** The latest failures that may affect only some locks. A grant does not end this. */
+  #partialFailures: Series | undefined;
 
   constructor(host: WarningHost) {
     this.#host = host;
@@ -63,7 +62,17 @@ export class FailureWarning {
     const firstMs = this.#rejections?.firstMs ?? lastMs;
     this.#rejections = { firstMs, lastMs };
     if (lastMs > firstMs + WARN_AFTER_MS) this.#print(vote);
-    if (isOutOfMemory(vote.cause)) this.#noteMemoryError(vote);
+  }
+
+  /** Warns if the node has kept failing for some locks, even if it has granted others meanwhile. */
+  notePartialFailure(vote: FailedVote): void {
+    const previous = this.#partialFailures;
+    const lastMs = this.#nowMs();
+    const isSameSeries =
+      previous !== undefined && lastMs <= previous.lastMs + PARTIAL_FAILURE_SPAN_MS;
+    const firstMs = isSameSeries ? previous.firstMs : lastMs;
+    this.#partialFailures = { firstMs, lastMs };
+    if (lastMs > firstMs + PARTIAL_FAILURE_SPAN_MS) this.#print(vote);
   }
 
   /** Notes that the node has denied an acquisition. A process that only waits for a holder gets no other answer. */
@@ -87,15 +96,6 @@ export class FailureWarning {
 
   noteRecovery(): void {
     this.#rejections = undefined;
-  }
-
-  #noteMemoryError(vote: FailedVote): void {
-    const previous = this.#memoryErrors;
-    const lastMs = this.#nowMs();
-    const isSameSeries = previous !== undefined && lastMs <= previous.lastMs + FULL_AFTER_MS;
-    const firstMs = isSameSeries ? previous.firstMs : lastMs;
-    this.#memoryErrors = { firstMs, lastMs };
-    if (lastMs > firstMs + FULL_AFTER_MS) this.#print(vote);
   }
 
   #schedule(vote: FailedVote): PendingWarning {
