@@ -48,6 +48,8 @@ const COMMITS = {
   "dated-spans": "3f591180e42cfe5d44eb67753c17d65b223f88a5",
   /** Version 0.7.7: an error at start-up if NestJS will shut the locks down before a queue's worker. */
   "checked-shutdown-order": "60c194738ff25eed0e282b5afde9bd7d72ec54bd",
+  /** Version 0.7.8: calls that report an outage although they gave up in the queue of their process. */
+  "remembered-outages": "352b4e6f501a2c9995a355694de3c964336300de",
 };
 
 export type Release = keyof typeof COMMITS;
