@@ -1,7 +1,8 @@
+import { isLoading, isRefusedByDriver } from "../base/error-kinds.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 
-/** After a release that was not sent, the pause is this part of the time so far. */
-const UNSENT_PAUSE_SHARE = 1 / 8;
+/** A short pause is this part of the time so far. */
+const SHORT_PAUSE_SHARE = 1 / 8;
 
 /**
  * The pauses between the repeated releases on one node. They begin at one timeout and double, because a failed release
@@ -34,13 +35,14 @@ export class ReleasePauses {
   }
 
   /**
-   * Shortens the current pause, because the driver has not sent the latest release. Trying again costs the server
-   * nothing, and a server that restarts with its data would otherwise keep the keys for as long again as it was down.
+   * Shortens the current pause if the latest release has failed as it does during a restart. Such a release is cheap to
+   * repeat, and a server that comes back with its data would otherwise keep the keys for as long again as it was away.
    */
-  noteUnsent(): void {
+  noteFailure(cause: Error): void {
+    if (!isRefusedByDriver(cause) && !isLoading(cause)) return;
     const { clock, background } = this.#nodeGroup;
     const elapsedMs = clock.monotonicMs() - this.#startMs;
-    const pauseMs = Math.max(this.#timeoutMs, elapsedMs * UNSENT_PAUSE_SHARE);
+    const pauseMs = Math.max(this.#timeoutMs, elapsedMs * SHORT_PAUSE_SHARE);
     this.#nextPauseMs = 2 * pauseMs;
     this.#cancelEarlyEnd?.();
     this.#cancelEarlyEnd = background.schedule(pauseMs, () => this.end());

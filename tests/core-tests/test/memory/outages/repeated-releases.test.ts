@@ -1,3 +1,4 @@
+import { once } from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { type Fault, lost, mute, notSent, pause, refused } from "../recording-node.ts";
 import { createSetup, type TestSetup } from "../test-setup.ts";
@@ -70,12 +71,19 @@ describe.each(Object.entries(BEGINNINGS))("%s", (_, begin) => {
     await measureKeyLifetime(setup);
   });
 
-  it("doubles its last short pause while a restarted server loads its data", async () => {
+  it("removes the key soon after a restarted server has loaded its data", async () => {
+    const setup = createSetup(1);
+    await begin(setup, () => Promise.reject(new Error("LOADING Redis is loading the dataset")));
+    await setup.clock.advance(16_500);
+    expect(await measureKeyLifetime(setup)).toBeLessThan(2_200);
+  });
+
+  it("doubles its last short pause once it fails in another way", async () => {
     const setup = createSetup(1);
     await begin(setup, unsent);
     await setup.clock.advance(3_200);
     const before = listPauses(setup).length;
-    setup.node(0).fault = () => Promise.reject(new Error("LOADING Redis is loading the dataset"));
+    setup.node(0).fault = refused;
     await setup.clock.advance(8_000);
     expect(listPauses(setup).slice(before)).toEqual([500, 1_000, 2_000, 4_000]);
     await measureKeyLifetime(setup);
@@ -92,6 +100,22 @@ describe.each(Object.entries(BEGINNINGS))("%s", (_, begin) => {
       });
     expect(await measureKeyLifetime(setup, slow)).toBeLessThan(7_000);
   });
+});
+
+it("the lock of `once` is free soon after a restart in which its value could not be stored", async () => {
+  const setup = createSetup(1);
+  const work = () => {
+    setup.node(0).fault = unsent;
+    return "value";
+  };
+  await setup.failure(once(openRedlock(setup), "a", { keepMs: 1_000 }, work));
+  await setup.clock.advance(16_500);
+  setup.node(0).fault = undefined;
+  const findLocks = () => setup.keys().filter((key) => key.includes(" lock:"));
+  expect(findLocks()).toHaveLength(1);
+  await setup.clock.advance(2_200);
+  expect(findLocks()).toEqual([]);
+  setup.node(0).memory.flush();
 });
 
 it("a release that is never sent is not repeated after the key has expired", async () => {
