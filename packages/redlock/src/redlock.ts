@@ -245,14 +245,15 @@ export class Redlock extends EventEmitter {
   }
 }
 
-/** Extends a lock that has arrived late. If that fails, releases it and acquires a new one. */
+/** Extends a lock that has arrived late. If that fails, releases it and acquires once more. */
 async function extendOrReplace(
   lock: Lock,
   ttlMs: number,
   acquire: () => Promise<Lock>,
 ): Promise<Lock> {
   try {
-    return await lock.extend(ttlMs);
+    // A program may have replaced `extend` by a method that returns nothing.
+    return (await lock.extend(ttlMs)) ?? lock;
   } catch {
     // No routine has run under this lock, so its loss is not worth a warning.
     Lock.findHolding(lock)?.acknowledgeLoss();
