@@ -60,7 +60,7 @@ export interface FailedVote {
 export const isSkipped = (vote: Vote): boolean =>
   vote.outcome === "failed" && vote.reason === "skipped";
 
-/** Whether the vote only stands in for a reply that neither the node nor its driver has given so far. */
+/** Whether neither the node nor its driver has answered. If the command was sent, it may still run. */
 export const hasNoReplyYet = (vote: Vote): boolean =>
   vote.outcome === "failed" && vote.reason !== undefined;
 
