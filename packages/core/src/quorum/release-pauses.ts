@@ -4,6 +4,9 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 /** A short pause is this part of the time so far. */
 const SHORT_PAUSE_SHARE = 1 / 8;
 
+/** A short pause lasts at least this long for each unreleased key, or thousands of them would keep the process busy. */
+const PAUSE_PER_KEY_MS = 0.25;
+
 /**
  * The pauses between the repeated releases on one node. They begin at one timeout and double, because a failed release
  * may have cost the server work or a Worker one of its requests, may wait in a client's queue, or may only be slow.
@@ -40,9 +43,13 @@ export class ReleasePauses {
    */
   noteFailure(cause: Error): void {
     if (!isRefusedByDriver(cause) && !isLoading(cause)) return;
-    const { clock, background } = this.#nodeGroup;
+    const { clock, background, releasing } = this.#nodeGroup;
     const elapsedMs = clock.monotonicMs() - this.#startMs;
-    const pauseMs = Math.max(this.#timeoutMs, elapsedMs * SHORT_PAUSE_SHARE);
+    const pauseMs = Math.max(
+      this.#timeoutMs,
+      elapsedMs * SHORT_PAUSE_SHARE,
+      releasing.size * PAUSE_PER_KEY_MS,
+    );
     this.#nextPauseMs = 2 * pauseMs;
     this.#cancelEarlyEnd?.();
     this.#cancelEarlyEnd = background.schedule(pauseMs, () => this.end());

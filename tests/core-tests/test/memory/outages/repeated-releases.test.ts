@@ -118,6 +118,22 @@ it("the lock of `once` is free soon after a restart in which its value could not
   setup.node(0).memory.flush();
 });
 
+it("a process with many unsent releases repeats at most 4,000 in a second", async () => {
+  const setup = createSetup(1);
+  const redlock = setup.redlock({ nodeTimeoutMs: 20 });
+  const names = Array.from({ length: 400 }, (_, index) => `order:${index}`);
+  const leases = await setup.run(Promise.all(names.map((name) => redlock.acquire(name))));
+  setup.node(0).fault = unsent;
+  for (const lease of leases) lease.release();
+  await setup.clock.advance(100);
+  const before = setup.sent("release").length;
+  await setup.clock.advance(500);
+  expect(setup.sent("release").length - before).toBeLessThanOrEqual(2_000);
+  setup.node(0).fault = undefined;
+  await setup.clock.advance(100);
+  expect(setup.keys()).toEqual([]);
+});
+
 it("a release that is never sent is not repeated after the key has expired", async () => {
   const setup = createSetup(1);
   await BEGINNINGS["a release"](setup, unsent);
