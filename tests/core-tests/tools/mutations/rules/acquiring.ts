@@ -129,7 +129,7 @@ export const ACQUIRING: readonly Mutation[] = [
     name: "the event of a node that fails",
     violates: ["agreement"],
     where: "NodeHealth.#recordFailure",
-    anchor: 'if ($untilMs === undefined) $events.emit("nodeFailed", { node, cause });',
+    anchor: '$events.emit("nodeFailed", { node, cause });',
     replacement: "",
   },
 ];
