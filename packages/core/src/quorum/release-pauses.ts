@@ -50,7 +50,7 @@ export class ReleasePauses {
       elapsedMs * SHORT_PAUSE_SHARE,
       releasing.size * PAUSE_PER_KEY_MS,
     );
-    this.#nextPauseMs = 2 * pauseMs;
+    this.#nextPauseMs = Math.min(this.#nextPauseMs, 2 * pauseMs);
     this.#cancelEarlyEnd?.();
     this.#cancelEarlyEnd = background.schedule(pauseMs, () => this.end());
   }

@@ -118,13 +118,27 @@ it("the lock of `once` is free soon after a restart in which its value could not
   setup.node(0).memory.flush();
 });
 
-it("a process with many unsent releases repeats at most 4,000 in a second", async () => {
+/** Releases 400 locks that the driver cannot send. With a timeout of 20 ms, that is as many as 10,000 usually are. */
+async function releaseMany(): Promise<TestSetup> {
   const setup = createSetup(1);
   const redlock = setup.redlock({ nodeTimeoutMs: 20 });
   const names = Array.from({ length: 400 }, (_, index) => `order:${index}`);
   const leases = await setup.run(Promise.all(names.map((name) => redlock.acquire(name))));
   setup.node(0).fault = unsent;
   for (const lease of leases) lease.release();
+  return setup;
+}
+
+it("after a short restart, many unsent releases are repeated as soon as doubling pauses allow", async () => {
+  const setup = await releaseMany();
+  await setup.clock.advance(70);
+  setup.node(0).fault = undefined;
+  await setup.clock.advance(70);
+  expect(setup.keys()).toEqual([]);
+});
+
+it("a process with many unsent releases settles at 4,000 repetitions a second", async () => {
+  const setup = await releaseMany();
   await setup.clock.advance(100);
   const before = setup.sent("release").length;
   await setup.clock.advance(500);
