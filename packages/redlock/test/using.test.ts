@@ -171,6 +171,15 @@ it("`using` without a routine is refused before it locks", async () => {
   expect(client.sentAtMs()).toEqual([]);
 });
 
+it("a late grant is released even if a replaced `extend` returns nothing", async () => {
+  const { client, redlock } = setUp();
+  redlock.extend = async () => undefined as never;
+  client.server.hang();
+  sleep(7_000).then(() => client.server.resume());
+  await finish(redlock.using(["a"], 8_000, work(10)));
+  expect(client.keys()).toEqual([]);
+});
+
 it.each([
   { leftMs: 15, acquisitions: 1 },
   { leftMs: 3, acquisitions: 2 },
