@@ -15,7 +15,7 @@ export type Outcome =
 
 export interface TickSettings {
   readonly lockTtlMs: number;
-  /** Called once for each run if too few Redis servers answer. The replica keeps trying. */
+  /** Called once for each run if too many Redis servers time out or fail. The replica keeps trying. */
   readonly onUnreachable: (error: Error) => void;
 }
 

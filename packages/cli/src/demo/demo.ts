@@ -20,7 +20,7 @@ const FIRST_CONTACT_MS = 2_000;
 /**
  * Runs the race under the lock with faults, and then the same race without the lock.
  *
- * @throws QuorumUnreachableError if too few nodes can be reached at the start.
+ * @throws QuorumUnreachableError if too many nodes time out or fail at the start.
  * @throws The reason of the signal if it aborts, after everything was cleaned up.
  */
 export async function runDemo(

@@ -1,7 +1,7 @@
 /** The exit codes of all commands but `demo`. They are those of sysexits.h, which commands rarely use themselves. */
 export const EXIT_CODES = {
   usage: 64,
-  /** Too few servers answered. */
+  /** Too many servers timed out or failed. */
   noQuorum: 69,
   /** The lock was lost while the command ran. */
   lost: 70,

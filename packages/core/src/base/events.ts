@@ -70,7 +70,7 @@ export interface RedlockEvents {
   /**
    * A failed node answers again. A node that was refusing acquisitions, for example because it was out of memory,
    * counts as recovered once it grants a lock or has refused none for a minute. A Cluster that fails again within five
-   * seconds of a recovery stays failed until it has gone five seconds without a failure.
+   * seconds of a recovery recovers only when it answers at least five seconds after its last failure.
    */
   nodeRecovered: { readonly node: string };
   /**
