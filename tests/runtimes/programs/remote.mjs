@@ -19,6 +19,7 @@ function createClient(servers, options) {
   const leases = new Map();
   const subscriptions = [];
   let heard = 0;
+  const nodeEvents = [];
   const send = (command) =>
     node.send(command, { key: command[1] ?? "", signal: new AbortController().signal });
   return {
@@ -35,6 +36,11 @@ function createClient(servers, options) {
       void subscriptions.push(await node.subscribe(channel, () => heard++)),
     unsubscribe: () => subscriptions.pop()(),
     countMessages: () => heard,
+    recordNodeEvents() {
+      for (const name of ["nodeFailed", "nodeRecovered"])
+        redlock.on(name, () => nodeEvents.push(name));
+    },
+    listNodeEvents: () => nodeEvents,
     async close() {
       await redlock.close();
       for (const node of nodes) node.close();

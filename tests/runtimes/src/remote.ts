@@ -25,6 +25,10 @@ export interface RemoteClient {
   /** Ends the last subscription. */
   unsubscribe(): Promise<void>;
   countMessages(): Promise<number>;
+  /** Listens for `nodeFailed` and `nodeRecovered`, which turns off the warnings about failing nodes. */
+  recordNodeEvents(): Promise<void>;
+  /** Returns the names of the recorded events. */
+  listNodeEvents(): Promise<string[]>;
   /** Closes the Redlock and its nodes. */
   close(): Promise<void>;
 }

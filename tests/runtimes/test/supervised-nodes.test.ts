@@ -1,4 +1,10 @@
-import { pollUntil, type RealServer, startForwarder, startServers } from "@redlatch/test-servers";
+import {
+  pollUntil,
+  type RealServer,
+  startCluster,
+  startForwarder,
+  startServers,
+} from "@redlatch/test-servers";
 import { conformanceCases } from "@redlatch/testing/conformance";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { playIn, reports } from "../src/matrix.ts";
@@ -137,4 +143,25 @@ describe("Valkey GLIDE with a cluster", () => {
     (servers) => playIn(thisNode, "glide-cluster", servers, { casesOnly: true }),
     conformanceCases,
   );
+
+  it("the Cluster stays failed after its second failure, although its healthy shards grant locks", async ({
+    onTestFinished,
+  }) => {
+    await using pool = await startCluster(3);
+    const [first, , last] = pool.servers as [RealServer, RealServer, RealServer];
+    const remote = startRemote(thisNode, "glide-cluster");
+    onTestFinished(remote.kill);
+    const client = await remote.create([{ url: first.url }]);
+    await lockSoon(client);
+    await client.recordNodeEvents();
+    await last.kill();
+    // The slot of the tag `a` is on the last shard, and that of `b` on the first.
+    for (let round = 0; round < 3; round++) {
+      await expect(
+        client.acquire(`{a}:${round}`, { waitMs: 0, nodeTimeoutMs: 200 }),
+      ).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
+      await client.acquire(`{b}:${round}`, { fencing: true });
+    }
+    expect(await client.listNodeEvents()).toEqual(["nodeFailed", "nodeRecovered", "nodeFailed"]);
+  });
 });
