@@ -1,24 +1,9 @@
-import { setTimeout as sleep } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { collectGarbage, collectGarbageUntil } from "@redlatch/test-servers";
 import { expect, it } from "vitest";
 import Redlock from "../src/index.ts";
 
-setFlagsFromString("--expose_gc");
-const collectGarbage = runInNewContext("gc") as () => void;
-
 const LOCKS = 2_000;
 const DAY_MS = 86_400_000;
-
-/** The memory in use, in bytes. */
-async function heapUsed(): Promise<number> {
-  // What is found unused in one round is removed in a later one.
-  for (let round = 0; round < 5; round++) {
-    collectGarbage();
-    await sleep(20);
-  }
-  return process.memoryUsage().heapUsed;
-}
 
 it("a lock that is left to expire stays on the server, and not in memory", async () => {
   let commands = 0;
@@ -32,8 +17,12 @@ it("a lock that is left to expire stays on the server, and not in memory", async
   };
   // The first locks need memory for compiled code.
   await acquireAll();
-  const before = await heapUsed();
+  await collectGarbage();
+  const beforeBytes = process.memoryUsage().heapUsed;
   await acquireAll();
-  expect((await heapUsed()) - before).toBeLessThan(LOCKS * 2_000);
+  await collectGarbageUntil(
+    "each lock keeps less than 2,000 bytes",
+    () => process.memoryUsage().heapUsed - beforeBytes < LOCKS * 2_000,
+  );
   expect(commands).toBe(2 * LOCKS);
 });

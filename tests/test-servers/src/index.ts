@@ -1,4 +1,5 @@
 export { editText, type TextEdit } from "./edit-text.ts";
+export { collectGarbage, collectGarbageUntil } from "./garbage-collection.ts";
 export { lazy } from "./lazy.ts";
 export { type Forwarder, PRE_SHARED_KEY, startForwarder } from "./network/forwarder.ts";
 export { freePort } from "./network/free-port.ts";

@@ -1,6 +1,6 @@
 import type { Lease, Redlock } from "@redlatch/core";
+import { collectGarbage, collectGarbageUntil } from "@redlatch/test-servers";
 import { expect, it } from "vitest";
-import { collected } from "../garbage-collection.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 /** In a function of its own, so that no frame keeps the lease. */
@@ -8,9 +8,16 @@ async function forget(
   setup: TestSetup,
   redlock: Redlock,
   end?: (lease: Lease) => unknown,
-): Promise<void> {
+): Promise<WeakRef<Lease>> {
   const lease = await setup.run(redlock.acquire("a"));
   await end?.(lease);
+  return new WeakRef(lease);
+}
+
+/** Waits until the lease is collected, and the Redlock has had its chance to notice. */
+async function collectLease(lease: WeakRef<Lease>): Promise<void> {
+  await collectGarbageUntil("the lease is collected", () => lease.deref() === undefined);
+  await collectGarbage();
 }
 
 it("a lease that was forgotten while held is reported, and expires", async () => {
@@ -19,7 +26,7 @@ it("a lease that was forgotten while held is reported, and expires", async () =>
   const forgotten = heard(redlock, "unreleased");
   await forget(setup, redlock);
   await setup.clock.advance(5_000);
-  await collected(() => forgotten.length > 0);
+  await collectGarbageUntil("the lease is reported", () => forgotten.length > 0);
   expect(forgotten).toEqual([{ resources: ["a"] }]);
   await setup.clock.advance(3_001);
   expect(setup.keys()).toEqual([]);
@@ -29,10 +36,10 @@ it("a lease that was forgotten while held is reported, and expires", async () =>
 it("a forgotten lease expires even if nobody listens", async () => {
   const setup = createSetup(3);
   const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
-  await forget(setup, redlock);
+  const lease = await forget(setup, redlock);
   await setup.clock.advance(5_000);
   expect(setup.keys()).toHaveLength(3);
-  await collected(() => false, { turns: 5 });
+  await collectLease(lease);
   await setup.clock.advance(3_001);
   expect(setup.keys()).toEqual([]);
 });
@@ -44,9 +51,9 @@ it.each<[what: string, end: (lease: Lease) => unknown]>([
   const setup = createSetup(3);
   const redlock = setup.redlock();
   const forgotten = heard(redlock, "unreleased");
-  await forget(setup, redlock, end);
+  const lease = await forget(setup, redlock, end);
   const other = heard(redlock, "unreleased");
-  await collected(() => false, { turns: 5 });
+  await collectLease(lease);
   expect([...forgotten, ...other]).toEqual([]);
   await setup.clock.advance(10_001);
 });
@@ -55,27 +62,23 @@ it("an expired lease is not reported as forgotten", async () => {
   const setup = createSetup(3);
   const redlock = setup.redlock({ ttlMs: 1_000 });
   const forgotten = heard(redlock, "unreleased");
-  await forget(setup, redlock);
+  const lease = await forget(setup, redlock);
   await setup.clock.advance(1_000);
-  await collected(() => false, { turns: 5 });
+  await collectLease(lease);
   expect(forgotten).toEqual([]);
 });
 
 it("nothing is kept of a lease that noticed its own expiry", async () => {
   const setup = createSetup(3);
   const redlock = setup.redlock({ ttlMs: 1_000 });
-  let lease: WeakRef<Lease> | undefined;
   let isHeld: boolean | undefined;
-  await forget(setup, redlock, (held) => {
-    lease = new WeakRef(held);
+  const lease = await forget(setup, redlock, (held) => {
     setup.clock.jumpWall(1_000);
     isHeld = held.isHeld();
   });
   expect(isHeld).toBe(false);
   await setup.clock.advance(10_000);
-  // Looking at the reference would keep the lease for this turn.
-  await collected(() => false, { turns: 5 });
-  expect(lease?.deref()).toBeUndefined();
+  await collectGarbageUntil("the lease is collected", () => lease.deref() === undefined);
 });
 
 it("a lease that is still in use, by its signal or itself, is not reported as forgotten", async () => {
@@ -84,7 +87,7 @@ it("a lease that is still in use, by its signal or itself, is not reported as fo
   const forgotten = heard(redlock, "unreleased");
   const lease = await setup.run(redlock.acquire("a"));
   await setup.clock.advance(20_000);
-  await collected(() => false, { turns: 5 });
+  await collectGarbage();
   expect(forgotten).toEqual([]);
   expect(lease.isHeld()).toBe(true);
   await setup.release(lease);
@@ -98,7 +101,7 @@ it("a lease is not reported as forgotten while the work of using runs, even if t
     redlock.using("a", () => new Promise<void>((end) => void setup.clock.after(20_000, end))),
   );
   await setup.clock.advance(5_000);
-  await collected(() => forgotten.length > 0);
+  await collectGarbage();
   expect(forgotten).toEqual([]);
   await setup.clock.advance(15_000);
   expect(work.state).toBe("resolved");

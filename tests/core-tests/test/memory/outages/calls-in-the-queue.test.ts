@@ -1,8 +1,8 @@
 import { once, ReadWriteLock, type Redlock, Semaphore, type UsingOptions } from "@redlatch/core";
+import { collectGarbageUntil } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import { times } from "../../../tools/workloads/loads.ts";
 import { Deployment } from "../deployment.ts";
-import { collected } from "../garbage-collection.ts";
 
 const work = () => {};
 
@@ -127,14 +127,12 @@ it("an outage of many resources keeps only one attempt in memory, and later none
   const votes = (await deployment.run(Promise.all(refusals))) as WeakRef<object>[];
   // The undos are repeated for a TTL.
   await clock.advance(20_000);
-  const countKept = async () => {
-    await collected(() => false, { turns: 3 });
-    return votes.filter((vote) => vote.deref()).length;
-  };
-  expect(await countKept()).toBe(1);
+  const countKept = () => votes.filter((vote) => vote.deref()).length;
+  await collectGarbageUntil("at most one attempt is kept", () => countKept() <= 1);
+  expect(countKept()).toBe(1);
   recover();
   await deployment.run(redlock.tryUsing("another order", work));
-  expect(await countKept()).toBe(0);
+  await collectGarbageUntil("no attempt is kept", () => countKept() === 0);
 });
 
 describe("after an outage", () => {
