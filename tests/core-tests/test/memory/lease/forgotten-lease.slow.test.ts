@@ -71,6 +71,8 @@ it("an expired lease is not reported as forgotten", async () => {
 it("nothing is kept of a lease that noticed its own expiry", async () => {
   const setup = createSetup(3);
   const redlock = setup.redlock({ ttlMs: 1_000 });
+  // Without a listener, the lease would not be tracked.
+  heard(redlock, "unreleased");
   let isHeld: boolean | undefined;
   const lease = await forget(setup, redlock, (held) => {
     setup.clock.jumpWall(1_000);
