@@ -37,9 +37,11 @@ describe.each(Object.entries(SETUPS))("%s", (_, setup) => {
   /** Gives a test a name of its own, and opens processes that end with it. */
   function prepare({ onTestFinished }: TestContext, kind: Kind, start = "") {
     const name = `${start}job${count++}`;
+    let nodeCount = 0;
     async function open() {
       const clients = await deployment.connect(kind, name);
       const nodes = clients.map(({ node }) => withLongSlack(node));
+      nodeCount = nodes.length;
       const redlock = new Redlock(nodes, { ...PATIENT, ...setup.options });
       onTestFinished(async () => {
         await redlock.close({ graceMs: 0 });
@@ -50,6 +52,7 @@ describe.each(Object.entries(SETUPS))("%s", (_, setup) => {
     }
     return {
       name,
+      countNodes: () => nodeCount,
       openRedlock: async () => (await open()).redlock,
       openLock: async () => LOCKS[kind as keyof typeof LOCKS]((await open()).redlock, name),
       openSemaphore: async () => new Semaphore((await open()).redlock, name, 2),
@@ -77,7 +80,7 @@ describe.each(Object.entries(SETUPS))("%s", (_, setup) => {
     "%s %sjob excludes, extends, shows its holder and can be freed",
     async ([kind, start], context) => {
       const { expect } = context;
-      const { openLock } = prepare(context, kind, start);
+      const { countNodes, openLock } = prepare(context, kind, start);
       const [ours, theirs] = [await openLock(), await openLock()];
       const owner = "first line\n500 second:line";
       const findOwned = async () =>
@@ -86,6 +89,9 @@ describe.each(Object.entries(SETUPS))("%s", (_, setup) => {
 
       const lease = await ours.acquire({ owner });
       expect(lease.fencingToken !== undefined).toBe(kind.startsWith("fenced"));
+      // If a slow server lacks the script, the extension can overtake the resent acquisition. That key then keeps its
+      // first TTL, and `inspect` shows the shortest one.
+      await expect.poll(() => lease.votes).toHaveLength(countNodes());
       await expect(theirs.oppose({ waitMs: 0 })).rejects.toMatchObject({ code: "RESOURCE_HELD" });
       await lease.extend(120_000);
       await expect
