@@ -66,8 +66,13 @@ export interface RedisNode {
    */
   readonly serverName?: string | undefined;
   /**
-   * Sends a command. Resolves with Redis' reply, or rejects with Redis' error. Three properties of an error help
-   * the core:
+   * Sends a command. Resolves with Redis' reply, or rejects with Redis' error.
+   *
+   * If the message begins with `BUSY`, `CLUSTERDOWN`, `LOADING`, `MISCONF`, `NOAUTH`, `NOREPLICAS`, `OOM` or `READONLY`,
+   * the core concludes that the command has written nothing. So keep Redis' code at the start of its message, and begin
+   * no other message with one.
+   *
+   * Three properties of an error also help the core:
    *
    * - `code: "NOT_SENT"`: the command was certainly not executed and never will be. The core sends no release for it,
    *   and repeats a release that fails in this way sooner than others.
@@ -84,7 +89,7 @@ export interface RedisNode {
   readonly ordered?: boolean | undefined;
   /**
    * Whether the driver never sends a command a second time. Only then does a release that finds no key show that the
-   * lease was lost.
+   * lease was lost, and only then does the core skip the release of an attempt that Redis has rejected.
    *
    * @defaultValue `ordered`
    */
@@ -112,6 +117,9 @@ export interface RedisNode {
    */
   subscribe?(channel: string, listener: () => void): Promise<() => Promise<void>>;
 }
+
+export const isAtMostOnce = ({ ordered = false, atMostOnce = ordered }: RedisNode): boolean =>
+  atMostOnce;
 
 /** Options of {@link defineNode}. */
 export interface NodeExtras

@@ -1,14 +1,21 @@
-import { isRedlockError, type Redlock, type RedlockEvents } from "@redlatch/core";
+import { isRedlockError, type RedisNode, type Redlock, type RedlockEvents } from "@redlatch/core";
 import { pollUntil, type RealServer, type ServerOptions } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
+import { findScriptKind } from "../../../../../packages/core/test/scripts.ts";
 import { allAdapters } from "../harness/adapters.ts";
 import { Testbed } from "../harness/testbed.ts";
+import { wrapped } from "../harness/wrapped-node.ts";
 
 interface Fault {
   readonly reply: string;
   readonly options?: ServerOptions;
   /** Makes the server give the reply. */
   spoil?(server: RealServer): Promise<unknown>;
+}
+
+async function untilPingFails(server: RealServer, code: string): Promise<void> {
+  const ping = () => server.command("PING").then(String, String);
+  await pollUntil(`${server.name} answers ${code}`, async () => (await ping()).includes(code));
 }
 
 /** Enough keys, loaded so slowly that it lasts for the whole test. */
@@ -18,8 +25,7 @@ async function loadSlowly(server: RealServer): Promise<void> {
     await server.command("DEBUG", "POPULATE", "3000", `key${batch}`);
   await server.command("CONFIG", "SET", "key-load-delay", "1000");
   server.command("DEBUG", "RELOAD").catch(() => {});
-  const state = () => server.command("PING").then(String, String);
-  await pollUntil(`${server.name} is loading`, async () => (await state()).includes("LOADING"));
+  await untilPingFails(server, "LOADING");
 }
 
 /** Makes it a replica of itself, so that it asks nobody else for data. */
@@ -29,8 +35,30 @@ async function replicateItself(server: RealServer): Promise<void> {
   await server.command("REPLICAOF", "127.0.0.1", port);
 }
 
-const FAULTS: readonly Fault[] = [
-  { reply: "WRONGTYPE", spoil: (server) => server.command("LPUSH", "lock:{a}1", "1") },
+/** Lets a snapshot fail, because no file can have the name of its own folder. */
+async function failToSave(server: RealServer): Promise<void> {
+  await server.command("CONFIG", "SET", "save", "3600 1", "dbfilename", ".");
+  await server.command("BGSAVE");
+  await untilPingFails(server, "MISCONF");
+}
+
+/** Starts a script that lasts for the whole test. */
+async function runLongScript(server: RealServer): Promise<void> {
+  await server.command("CONFIG", "SET", "lua-time-limit", "1");
+  const script =
+    "local stop = redis.call('TIME')[1] + 30 repeat until redis.call('TIME')[1] + 0 > stop";
+  server.command("EVAL", script, "0").catch(() => {});
+  await untilPingFails(server, "BUSY");
+}
+
+/** The errors that Redis gives before a script can write. */
+const REJECTIONS: readonly Fault[] = [
+  {
+    reply: "NOREPLICAS",
+    spoil: (server) => server.command("CONFIG", "SET", "min-replicas-to-write", "1"),
+  },
+  { reply: "MISCONF", options: { args: ["--enable-protected-configs", "yes"] }, spoil: failToSave },
+  { reply: "BUSY", spoil: runLongScript },
   { reply: "READONLY", spoil: replicateItself },
   { reply: "OOM", spoil: (server) => server.command("CONFIG", "SET", "maxmemory", "1") },
   { reply: "NOAUTH", options: { password: "secret" } },
@@ -47,6 +75,12 @@ const FAULTS: readonly Fault[] = [
   },
 ];
 
+const FAULTS: readonly Fault[] = [
+  { reply: "WRONGTYPE", spoil: (server) => server.command("LPUSH", "lock:{a}1", "1") },
+  // Several servers that run a long script would take the whole machine.
+  ...REJECTIONS.filter(({ reply }) => reply !== "BUSY"),
+];
+
 /** Every server answers, so no timeout has to be reached. */
 const PATIENT = { ttlMs: 30_000, nodeTimeoutMs: 10_000 };
 
@@ -58,16 +92,36 @@ for (const harness of allAdapters(10_000)) {
     const bed = new Testbed(harness);
 
     /** As many spoilt servers as asked for, the rest healthy. The URL never has the password. */
-    async function redlockWith(spoilt: number, { options, spoil }: Fault): Promise<Redlock> {
-      const { servers } = await bed.startMore(spoilt, options);
+    async function redlockWith(spoilt: number, fault: Fault): Promise<Redlock> {
+      const healthy = await bed.connectedNodes(bed.servers.slice(spoilt));
+      return bed.redlock([...(await startSpoilt(spoilt, fault)), ...healthy], PATIENT);
+    }
+
+    async function startSpoilt(count: number, { options, spoil }: Fault): Promise<RedisNode[]> {
+      const { servers } = await bed.startMore(count, options);
       const urls = servers.map(({ host, port }) => ({ url: `redis://${host}:${port}` }));
       // Connected before the fault, where a driver can be.
       const nodes =
         options?.password || options?.cluster ? bed.nodes(urls) : await bed.connectedNodes(urls);
-      const healthy = await bed.connectedNodes(bed.servers.slice(spoilt));
       await Promise.all(servers.map((server) => spoil?.(server)));
-      return bed.redlock([...nodes, ...healthy], PATIENT);
+      return nodes;
     }
+
+    it.each(REJECTIONS)(
+      "an attempt that the server rejects with $reply is not undone",
+      async (fault) => {
+        const [node] = await startSpoilt(1, fault);
+        const kinds = new Set();
+        const recording = wrapped(node!, (send, command) => {
+          kinds.add(findScriptKind(command));
+          return send();
+        });
+        const redlock = bed.redlock([recording], PATIENT);
+        await expect(redlock.tryAcquire("a")).rejects.toThrow(fault.reply);
+        await redlock.close();
+        expect([...kinds]).toEqual(["acquire"]);
+      },
+    );
 
     describe.each(FAULTS)("$reply", (fault) => {
       it("the error reply is a failed vote with that cause, and a minority of such nodes blocks nobody", async () => {

@@ -87,8 +87,8 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "the undo on suspected nodes that were asked",
     violates: ["leftover"],
     where: "KeyRelease.#sendNow",
-    anchor: "if (!$keyStates.$mayExist(index) &&",
-    replacement: "if (nodeGroup.health[index]?.isSuspected || !$keyStates.$mayExist(index) &&",
+    anchor: "if (!this.#$needsCommand(index))",
+    replacement: "if (nodeGroup.health[index]?.isSuspected || !this.#$needsCommand(index))",
   },
   {
     // A release deletes a key only if it contains the lease's token.

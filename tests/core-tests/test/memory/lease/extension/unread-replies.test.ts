@@ -199,6 +199,24 @@ it("a lease whose deadline passes is lost in spite of unread replies if a late a
   await setup.clock.advance(10_000);
 });
 
+it("a lease is lost in spite of unread replies if the first copy of a rejected acquisition set a key again", async () => {
+  const setup = orderedSetup();
+  Object.assign(setup.node(2), { atMostOnce: false });
+  const network = delayThirdNode(setup);
+  const delay = setup.node(2).fault!;
+  setup.node(2).fault = async (sent, execute) => {
+    const reply = await delay(sent, execute);
+    if (sent.kind === "acquire") throw new Error("OOM command not allowed");
+    return reply;
+  };
+  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  await loseMajority(setup);
+  network.deliverAll();
+  await setup.clock.settle();
+  expect(lease.isHeld()).toBe(false);
+  await setup.clock.advance(10_000);
+});
+
 it("a lease whose key a late acquisition set again is lost even if it sends another extension before it reads the replies", async () => {
   const setup = orderedSetup();
   const network = delayThirdNode(setup);
