@@ -121,7 +121,7 @@ function answerTo(error: unknown, { aborted }: AbortSignal): Response {
     return refusal(409, "BUSY", "many want seats for this show: try again", SOON);
   }
   if (isRedlockError(error)) {
-    // Too few servers answer, the lock was lost before the write, or this instance is shutting down.
+    // Too many servers fail, the lock was lost before the write, or this instance is shutting down.
     console.error(error.message);
     return refusal(503, error.code, "no reservations can be taken just now", SOON);
   }

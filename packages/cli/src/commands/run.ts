@@ -47,7 +47,7 @@ Exit code:
   that of the command, or 128 + the signal that ended it
   1    any other error, such as a missing permission for fencing tokens
   64   wrong usage
-  69   too few servers answered, or they are in quarantine: the command was not started
+  69   too many servers timed out, failed or are in quarantine: the command was not started
   70   the lock was lost while the command ran
   75   somebody else holds the lock (see --held-exit-code)
   124  the command was stopped at --max-time
