@@ -50,6 +50,8 @@ const COMMITS = {
   "checked-shutdown-order": "60c194738ff25eed0e282b5afde9bd7d72ec54bd",
   /** Version 0.7.8: calls that report an outage although they gave up in the queue of their process. */
   "remembered-outages": "352b4e6f501a2c9995a355694de3c964336300de",
+  /** Version 0.7.9: shorter pauses between the releases that are repeated while a server restarts. */
+  "shortened-release-pauses": "705b233b29c83a76a934a81f7552e37a12fafc90",
 };
 
 export type Release = keyof typeof COMMITS;
