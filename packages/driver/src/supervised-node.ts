@@ -43,7 +43,8 @@ export interface SupervisedNodeOptions {
   readonly keyPrefix?: string | undefined;
   /**
    * For Cluster clients: returns a name for `key` in the slot of `lockKey`. It has to be `key` itself if that is there,
-   * which it is unless the client adds a prefix or `lockKey` has stray braces.
+   * which it is unless the client adds a prefix or `lockKey` has stray braces. A node with this option counts as a
+   * Cluster, of which a single shard can fail.
    */
   readonly colocate?: ((key: string, lockKey: string) => string) | undefined;
 }

@@ -38,7 +38,7 @@ Exit code:
   that of the command, or 128 + the signal that ended it
   1    any other error, such as a missing permission
   64   wrong usage
-  69   too few servers answered at the start, or they deny elections
+  69   too many servers timed out or failed at the start, or they deny elections
   70   another process may lead now: the command was stopped
   126, 127  the command cannot be executed, or was not found
 
@@ -117,7 +117,7 @@ async function elect(
       renewDeadlineMs: options.ttl * VALID_PART - settings.graceMs,
     });
     election.on("error", ({ error }) => say(terminal, reasonText(error as Error)));
-    // Rejects if too few servers answer. `run` would wait for them.
+    // Rejects if too many servers time out or fail. `run` would wait for them.
     await election.leader();
     await election.run(lead, { once: true, signal: terminal.interrupted });
     terminal.interrupted.throwIfAborted();

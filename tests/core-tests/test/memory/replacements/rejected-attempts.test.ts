@@ -20,7 +20,7 @@ const ATTEMPTS: Record<string, (server: Server) => PromiseLike<unknown>> = {
 describe.each(Object.entries(ATTEMPTS))("%s", (name, attempt) => {
   // The user's client repeats a command after a lost connection, so its first copy may have set the keys.
   it.each(Object.entries(REJECTIONS))(
-    `${name} undoes an attempt once that the server has rejected with %s`,
+    `${name} sends one undo after the server has rejected its attempt with %s`,
     async (_, message) => {
       useFakeTimers();
       const [server] = createServers(1);
