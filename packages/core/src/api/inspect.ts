@@ -28,8 +28,8 @@ export type NodeInspection =
 export interface Inspection {
   readonly resource: string;
   /**
-   * `held`: a majority names one holder. `free`: a majority has no key. `unreachable`: too many nodes timed out or
-   * failed. `split`: none of these, as during an attempt or after lost data.
+   * `held`: a majority names one holder. `free`: a majority has no key. `unreachable`: half of the nodes or more
+   * timed out, failed or are in quarantine. `split`: none of these, as during an attempt or after lost data.
    */
   readonly verdict: "free" | "held" | "split" | "unreachable";
   /** The holder that most nodes name, if there is one. */
