@@ -1,7 +1,7 @@
+import { freePort } from "@redlatch/test-servers";
 import { expect, it } from "vitest";
 import { run } from "../src/program.ts";
 import { captureTerminal } from "./capture.ts";
-import { refusingPort } from "./refusing-port.ts";
 
 async function told(...args: string[]) {
   const terminal = captureTerminal();
@@ -85,7 +85,7 @@ it.each([
 );
 
 it("redlatch says in one line which nodes cannot be reached, and why", async () => {
-  const ports = [await refusingPort(), await refusingPort()];
+  const ports = [await freePort(), await freePort()];
   const nodes = ports.map((port) => `redis://:s3cret@127.0.0.1:${port}`).join();
   const { exitCode, stdout, stderr } = await told("demo", "--nodes", nodes);
   expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: "" });
@@ -96,7 +96,7 @@ it("redlatch says in one line which nodes cannot be reached, and why", async () 
 });
 
 it("redlatch refuses the same server twice", async () => {
-  const server = `127.0.0.1:${await refusingPort()}`;
+  const server = `127.0.0.1:${await freePort()}`;
   const nodes = `redis://${server},redis://${server}/0`;
   const demo = await told("demo", "--nodes", nodes);
   expect(demo.exitCode).toBe(1);

@@ -2,12 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ReadWriteLock, Semaphore } from "@redlatch/core";
-import { pollUntil, processState } from "@redlatch/test-servers";
+import { freePort, pollUntil, processState } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callRedlatch } from "./call-redlatch.ts";
 import { DEAF_COMMAND } from "./deaf-jobs.ts";
 import { type LockServers, startLockServers } from "./lock-servers.ts";
-import { refusingPort } from "./refusing-port.ts";
 import { startRedlatch } from "./start-redlatch.ts";
 
 let locks: LockServers;
@@ -173,7 +172,7 @@ it("run keeps the lock for --min-hold after a success, but not after a failure",
 });
 
 it("run says in one line why a command was not started", async () => {
-  const ports = [await refusingPort(), await refusingPort()];
+  const ports = [await freePort(), await freePort()];
   const down = {
     REDLATCH_NODES: ports.map((port) => `redis://:s3cret@127.0.0.1:${port}`).join(),
   };

@@ -4,10 +4,15 @@ import { readFileSync } from "node:fs";
 import { type AddressInfo, connect } from "node:net";
 import { join } from "node:path";
 import { createServer } from "node:tls";
-import { restServer, startCluster, startSentinel, startServers } from "@redlatch/test-servers";
+import {
+  freePort,
+  restServer,
+  startCluster,
+  startSentinel,
+  startServers,
+} from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { folder } from "./bundle.ts";
-import { refusingPort } from "./refusing-port.ts";
 import { runRedlatch } from "./start-redlatch.ts";
 
 /** These names are on both masters of a Cluster. */
@@ -39,7 +44,7 @@ it("any server of a Cluster stands for all, and doctor examines each master", as
   await using cluster = await startCluster(2);
   const [first, second] = cluster.servers;
   await expectAllCommandsToWork(first!.url);
-  const firstIsDown = `redis://127.0.0.1:${await refusingPort()}?cluster=127.0.0.1:${second!.port}`;
+  const firstIsDown = `redis://127.0.0.1:${await freePort()}?cluster=127.0.0.1:${second!.port}`;
   expect(await runRedlatch(firstIsDown, "run", "-w", "20s", "d", "--", "true")).toMatchObject({
     code: 0,
   });
@@ -63,7 +68,7 @@ it("status and doctor find fencing tokens on a Cluster whose client has a keyPre
 it("a master is found by the second Sentinel if the first is down", async () => {
   await using watched = await startSentinel();
   await expectAllCommandsToWork(
-    `redis+sentinel://127.0.0.1:${await refusingPort()}/main?sentinel=127.0.0.1:${watched.sentinel.port}`,
+    `redis+sentinel://127.0.0.1:${await freePort()}/main?sentinel=127.0.0.1:${watched.sentinel.port}`,
   );
 });
 

@@ -1,12 +1,12 @@
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
+import { createServer } from "node:net";
+import { freePort } from "@redlatch/test-servers";
 
 /** A server of the test's own that closes each connection at once, as if Redis were down. */
 export async function startBrokenServer(): Promise<AsyncDisposable & { readonly url: string }> {
   const server = createServer((socket) => socket.destroy());
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
+  const port = await freePort();
+  await once(server.listen(port, "127.0.0.1"), "listening");
   return {
     url: `redis://127.0.0.1:${port}`,
     async [Symbol.asyncDispose]() {

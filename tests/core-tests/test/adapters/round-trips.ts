@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { pipeline } from "node:stream";
+import { freePort } from "@redlatch/test-servers";
 import { onTestFinished } from "vitest";
 
 /** Starts a proxy for one test. It counts round trips by the order of requests and replies, and not by their times. */
@@ -20,7 +21,7 @@ export async function countRoundTrips({ host, port }: { host: string; port: numb
       most = Math.max(most, completed);
     });
     pipeline(client, server, client, () => {});
-  }).listen(0, "127.0.0.1");
+  }).listen(await freePort(), "127.0.0.1");
   onTestFinished(() => void proxy.close());
   await once(proxy, "listening");
   return {

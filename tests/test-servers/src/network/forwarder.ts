@@ -1,11 +1,7 @@
 import { once } from "node:events";
-import {
-  type AddressInfo,
-  createConnection,
-  createServer as createTcpServer,
-  type Socket,
-} from "node:net";
+import { createConnection, createServer as createTcpServer, type Socket } from "node:net";
 import { type ConnectionOptions, createServer as createTlsServer } from "node:tls";
+import { freePort } from "./free-port.ts";
 import type { ProxyTarget } from "./tcp-proxy.ts";
 
 /**
@@ -71,7 +67,8 @@ export async function startForwarder(
         accept,
       )
     : createTcpServer({ noDelay: true }, accept);
-  listener.listen(0, "127.0.0.1");
+  const ownPort = await freePort();
+  listener.listen(ownPort, "127.0.0.1");
   await once(listener, "listening");
   const sockets = (): Socket[] => [...open].flat();
   const stop = async (): Promise<void> => {
@@ -82,7 +79,7 @@ export async function startForwarder(
   };
   return {
     host: "127.0.0.1",
-    port: (listener.address() as AddressInfo).port,
+    port: ownPort,
     get connections() {
       return open.size;
     },

@@ -1,15 +1,7 @@
 import { once } from "node:events";
-import {
-  type AddressInfo,
-  createConnection,
-  createServer,
-  type Server,
-  type Socket,
-} from "node:net";
-import { setTimeout as sleep } from "node:timers/promises";
+import { createConnection, createServer, type Server, type Socket } from "node:net";
+import { freePort } from "./free-port.ts";
 import { ProxyConnection, type ProxyFaults } from "./proxy-connection.ts";
-
-const PORT_ATTEMPTS = 5;
 
 export interface ProxyTarget {
   readonly host: string;
@@ -57,13 +49,14 @@ export interface TcpProxy extends AsyncDisposable {
 
 /** Starts a proxy in front of a server. */
 export async function tcpProxy(target: ProxyTarget): Promise<TcpProxy> {
-  const proxy = new FaultProxy(target);
+  const proxy = new FaultProxy(target, await freePort());
   await proxy.listen();
   return proxy;
 }
 
 class FaultProxy implements TcpProxy {
   readonly host = "127.0.0.1" as const;
+  readonly port: number;
   readonly #target: ProxyTarget;
   readonly #faults: ProxyFaults = {
     requestDelayMs: 0,
@@ -74,18 +67,14 @@ class FaultProxy implements TcpProxy {
   };
   readonly #connections = new Set<ProxyConnection>();
   #listener: Server | undefined;
-  #port = 0;
 
-  constructor(target: ProxyTarget) {
+  constructor(target: ProxyTarget, port: number) {
     this.#target = target;
-  }
-
-  get port(): number {
-    return this.#port;
+    this.port = port;
   }
 
   get url(): string {
-    return `redis://${this.host}:${this.#port}`;
+    return `redis://${this.host}:${this.port}`;
   }
 
   get connections(): number {
@@ -128,19 +117,9 @@ class FaultProxy implements TcpProxy {
   }
 
   async listen(): Promise<void> {
-    for (let attempt = 1; !this.#listener; attempt++) {
-      const listener = createServer({ noDelay: true }, (client) => this.#accept(client));
-      try {
-        listener.listen(this.#port, this.host);
-        await once(listener, "listening");
-        this.#port = (listener.address() as AddressInfo).port;
-        this.#listener = listener;
-      } catch (error) {
-        // After refuse(), an outgoing connection may have been given this port. It closes soon.
-        if (attempt === PORT_ATTEMPTS) throw error;
-        await sleep(200);
-      }
-    }
+    if (this.#listener) return;
+    this.#listener = createServer({ noDelay: true }, (client) => this.#accept(client));
+    await once(this.#listener.listen(this.port, this.host), "listening");
   }
 
   async heal(): Promise<void> {

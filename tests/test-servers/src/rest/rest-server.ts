@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { freePort } from "../network/free-port.ts";
 import { RedisConnection } from "../network/redis-connection.ts";
 import type { DelayOptions, ProxyTarget } from "../network/tcp-proxy.ts";
 import { LaggingReplica } from "./lagging-replica.ts";
@@ -135,10 +135,10 @@ class FaultyRestServer implements RestServer {
   }
 
   async listen(): Promise<void> {
+    this.#port = await freePort();
     // A conformance case opens 1,000 connections at once. Those beyond the backlog would be retried only after seconds.
-    this.#listener.listen({ port: 0, host: this.host, backlog: 2_048 });
+    this.#listener.listen({ port: this.#port, host: this.host, backlog: 2_048 });
     await once(this.#listener, "listening");
-    this.#port = (this.#listener.address() as AddressInfo).port;
   }
 
   delay(ms: number, { of = "replies" }: DelayOptions = {}): void {

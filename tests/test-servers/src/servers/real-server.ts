@@ -1,5 +1,4 @@
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../network/free-port.ts";
 import { rawCommand } from "../network/raw-command.ts";
 import type { Reply } from "../network/resp.ts";
@@ -123,7 +122,13 @@ export class RealServer implements AsyncDisposable {
     if (options.disk) await copyData(this.#keptDisk, this.#dataDirectory);
     if (!keepsData(this.#persistence, persistence)) await removeData(this.#dataDirectory);
     this.#persistence = persistence;
-    this.#program = await this.#launchOnSamePort(serverFlags(this.#options, persistence));
+    this.#program = await this.#launch({
+      name: this.name,
+      port: this.port,
+      dataDirectory: this.#dataDirectory,
+      flags: serverFlags(this.#options, persistence),
+      program: this.#options.program,
+    });
   }
 
   /** Copies what the server has written so far, so that a later restart can lose everything after it. */
@@ -159,21 +164,6 @@ export class RealServer implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.stop();
-  }
-
-  async #launchOnSamePort(flags: readonly string[]): Promise<ServerProgram> {
-    const { name, port } = this;
-    for (let attempt = 1; ; attempt++) {
-      try {
-        const { program } = this.#options;
-        const dataDirectory = this.#dataDirectory;
-        return await this.#launch({ name, port, dataDirectory, flags, program });
-      } catch (error) {
-        // An outgoing connection may have been given this port while it was free. It closes soon.
-        if (!(error instanceof PortTakenError) || attempt === PORT_ATTEMPTS) throw error;
-        await sleep(200);
-      }
-    }
   }
 }
 

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createConnection, createServer, type Socket } from "node:net";
 import type { RedisNode } from "@redlatch/core";
-import type { ProxyTarget } from "@redlatch/test-servers";
+import { freePort, type ProxyTarget } from "@redlatch/test-servers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { allAdapters } from "../harness/adapters.ts";
 import { Testbed } from "../harness/testbed.ts";
@@ -20,7 +20,7 @@ async function closeAtFirstScript({ host, port }: ProxyTarget): Promise<{ url: s
       else server.write(data);
     });
   });
-  await once(listener.listen(0, "127.0.0.1"), "listening");
+  await once(listener.listen(await freePort(), "127.0.0.1"), "listening");
   onTestFinished(() => {
     listener.close();
     for (const socket of sockets) socket.destroy();

@@ -1,0 +1,42 @@
+import { createSocket } from "node:dgram";
+import { once } from "node:events";
+import { type AddressInfo, createConnection, createServer, type Server } from "node:net";
+
+const HOST = "127.0.0.1";
+
+/**
+ * Reserves a port until this process ends. A server can still listen there, if it asks for the port by its number.
+ *
+ * @param wanted - The port, or 0 to let the system choose one.
+ * @returns The port, or undefined if it is in use or reserved already.
+ */
+export async function reservePort(wanted: number): Promise<number | undefined> {
+  const listener = createServer();
+  try {
+    await once(listener.listen(wanted, HOST), "listening");
+    const { port } = listener.address() as AddressInfo;
+    await claim(port);
+    await keepConnection(listener, port);
+    return port;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EADDRINUSE") return undefined;
+    throw error;
+  } finally {
+    listener.close();
+  }
+}
+
+/** Binds the UDP port of the same number. Only one socket can do that, so a second reservation fails in any process. */
+async function claim(port: number): Promise<void> {
+  const socket = createSocket("udp4").unref();
+  socket.once("error", () => socket.close());
+  await once(socket.bind(port, HOST), "listening");
+}
+
+/** While a port has a connection, the system chooses it neither for `listen(0)` nor for an outgoing connection. */
+async function keepConnection(listener: Server, port: number): Promise<void> {
+  listener.on("connection", (socket) => socket.unref().on("error", () => {}));
+  const client = createConnection(port, HOST);
+  await Promise.all([once(client, "connect"), once(listener, "connection")]);
+  client.unref().on("error", () => {});
+}

@@ -1,0 +1,66 @@
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import {
+  freePort,
+  type RealServer,
+  restServer,
+  startForwarder,
+  startServers,
+  tcpProxy,
+} from "../src/index.ts";
+import { reservePort } from "../src/network/reserve-port.ts";
+
+/** Linux chooses among about 7,000 ports, so it would choose one of three given ones about eight times. */
+const CHOICES = 20_000;
+
+let target: RealServer;
+beforeAll(async () => {
+  target = (await startServers(1)).servers[0]!;
+});
+afterAll(() => target?.stop());
+
+async function listPortsThatTheSystemChooses(): Promise<Set<number>> {
+  const ports = new Set<number>();
+  for (let choice = 0; choice < CHOICES; choice++) {
+    const listener = createServer().listen(0, "127.0.0.1");
+    await once(listener, "listening");
+    ports.add((listener.address() as AddressInfo).port);
+    listener.close();
+  }
+  return ports;
+}
+
+async function stopAndReadPort(starting: Promise<{ port: number; stop(): Promise<void> }>) {
+  const started = await starting;
+  await started.stop();
+  return started.port;
+}
+
+it("the system gives nobody else the port of a server or proxy that has stopped", async () => {
+  const abandon = {
+    "no server": () => freePort(),
+    server: () => stopAndReadPort(startServers(1).then(({ servers }) => servers[0]!)),
+    proxy: () => stopAndReadPort(tcpProxy(target)),
+    forwarder: () => stopAndReadPort(startForwarder(target)),
+    "REST server": () => stopAndReadPort(restServer(target)),
+  };
+  const abandoned: { kind: string; port: number }[] = [];
+  for (const [kind, abandonPort] of Object.entries(abandon)) {
+    for (let count = 0; count < 3; count++) abandoned.push({ kind, port: await abandonPort() });
+  }
+  const chosen = await listPortsThatTheSystemChooses();
+  expect(abandoned.filter(({ port }) => chosen.has(port))).toEqual([]);
+});
+
+it("a port cannot be reserved twice, so the bus of a Cluster takes none that a test still needs", async () => {
+  const port = await freePort({ clusterBus: true });
+  expect(await reservePort(port)).toBeUndefined();
+  expect(await reservePort(port + 10_000)).toBeUndefined();
+});
+
+it("a port cannot be reserved while another program listens there", async () => {
+  await using listener = createServer().listen(0, "127.0.0.1");
+  await once(listener, "listening");
+  expect(await reservePort((listener.address() as AddressInfo).port)).toBeUndefined();
+});
