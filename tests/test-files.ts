@@ -47,7 +47,7 @@ export const PACKAGING: string[] = toGlobs([
 
 /**
  * The files that share workers. Most others break servers and connections, and a client that one of them leaves behind
- * could reach a server of the next.
+ * would keep reconnecting during the next.
  */
 export const SHARING_WORKERS: string[] = [
   ...QUICK,

@@ -1,6 +1,6 @@
 import { once } from "node:events";
-import { type AddressInfo, createServer } from "node:net";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { type AddressInfo, createServer, Server } from "node:net";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import {
   freePort,
   type RealServer,
@@ -11,7 +11,8 @@ import {
 } from "../src/index.ts";
 import { reservePort } from "../src/network/reserve-port.ts";
 
-/** Linux chooses among about 7,000 ports, so it would choose one of three given ones about eight times. */
+const PORTS_OF_EACH_KIND = 3;
+/** Linux chooses among about 7,000 ports, so it would choose each abandoned port about three times. */
 const CHOICES = 20_000;
 
 let target: RealServer;
@@ -37,7 +38,7 @@ async function stopAndReadPort(starting: Promise<{ port: number; stop(): Promise
   return started.port;
 }
 
-it("the system gives nobody else the port of a server or proxy that has stopped", async () => {
+it("the system gives no other listener the port of a server or proxy that has stopped", async () => {
   const abandon = {
     "no server": () => freePort(),
     server: () => stopAndReadPort(startServers(1).then(({ servers }) => servers[0]!)),
@@ -47,7 +48,8 @@ it("the system gives nobody else the port of a server or proxy that has stopped"
   };
   const abandoned: { kind: string; port: number }[] = [];
   for (const [kind, abandonPort] of Object.entries(abandon)) {
-    for (let count = 0; count < 3; count++) abandoned.push({ kind, port: await abandonPort() });
+    for (let count = 0; count < PORTS_OF_EACH_KIND; count++)
+      abandoned.push({ kind, port: await abandonPort() });
   }
   const chosen = await listPortsThatTheSystemChooses();
   expect(abandoned.filter(({ port }) => chosen.has(port))).toEqual([]);
@@ -55,8 +57,11 @@ it("the system gives nobody else the port of a server or proxy that has stopped"
 
 it("a port cannot be reserved twice, so the bus of a Cluster takes none that a test still needs", async () => {
   const port = await freePort({ clusterBus: true });
+  const listen = vi.spyOn(Server.prototype, "listen");
+  onTestFinished(() => listen.mockRestore());
   expect(await reservePort(port)).toBeUndefined();
   expect(await reservePort(port + 10_000)).toBeUndefined();
+  expect(listen).not.toHaveBeenCalled();
 });
 
 it("a port cannot be reserved while another program listens there", async () => {

@@ -108,7 +108,7 @@ export const asApp = ({ url }: { url: string }): string => url.replace("//", "//
 
 /** Collects the warnings of one test. */
 export function collectWarnings(): string[] {
-  // A process prints each text only once, and a new server may get the port of an earlier test's.
+  // A process prints each text only once.
   perProcess("warnings", () => new Set()).clear();
   const warnings: string[] = [];
   const warn = vi.spyOn(console, "warn").mockImplementation((text) => void warnings.push(text));

@@ -5,17 +5,19 @@ import { type AddressInfo, createConnection, createServer, type Server } from "n
 const HOST = "127.0.0.1";
 
 /**
- * Reserves a port until this process ends. A server can still listen there, if it asks for the port by its number.
+ * Reserves a port until this process exits. A server can still listen there, if it asks for the port by its number.
  *
  * @param wanted - The port, or 0 to let the system choose one.
- * @returns The port, or undefined if it is in use or reserved already.
+ * @returns The port, or undefined if it is in use or already reserved.
  */
 export async function reservePort(wanted: number): Promise<number | undefined> {
   const listener = createServer();
   try {
+    // If another test has reserved this port, even a brief listener could keep its server from restarting.
+    if (wanted !== 0) await bindUdpPort(wanted);
     await once(listener.listen(wanted, HOST), "listening");
     const { port } = listener.address() as AddressInfo;
-    await claim(port);
+    if (wanted === 0) await bindUdpPort(port);
     await keepConnection(listener, port);
     return port;
   } catch (error) {
@@ -26,14 +28,14 @@ export async function reservePort(wanted: number): Promise<number | undefined> {
   }
 }
 
-/** Binds the UDP port of the same number. Only one socket can do that, so a second reservation fails in any process. */
-async function claim(port: number): Promise<void> {
+/** Only one socket can bind a UDP port, so a second reservation of the same number fails in any process. */
+async function bindUdpPort(port: number): Promise<void> {
   const socket = createSocket("udp4").unref();
   socket.once("error", () => socket.close());
   await once(socket.bind(port, HOST), "listening");
 }
 
-/** While a port has a connection, the system chooses it neither for `listen(0)` nor for an outgoing connection. */
+/** While a port has a connection, Linux chooses it neither for `listen(0)` nor for an outgoing connection. */
 async function keepConnection(listener: Server, port: number): Promise<void> {
   listener.on("connection", (socket) => socket.unref().on("error", () => {}));
   const client = createConnection(port, HOST);
