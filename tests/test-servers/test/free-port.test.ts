@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, Server } from "node:net";
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
+import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import {
   freePort,
   type RealServer,
@@ -12,7 +12,7 @@ import {
 import { reservePort } from "../src/network/reserve-port.ts";
 
 const PORTS_OF_EACH_KIND = 3;
-/** Linux chooses among about 7,000 ports, so it would choose each abandoned port about three times. */
+/** Linux chooses among about 7,000 ports, so without a reservation it would choose each about three times. */
 const CHOICES = 20_000;
 
 let target: RealServer;
@@ -55,10 +55,9 @@ it("the system gives no other listener the port of a server or proxy that has st
   expect(abandoned.filter(({ port }) => chosen.has(port))).toEqual([]);
 });
 
-it("a port cannot be reserved twice, so the bus of a Cluster takes none that a test still needs", async () => {
+it("a second reservation of a port fails without listening there", async () => {
   const port = await freePort({ clusterBus: true });
-  const listen = vi.spyOn(Server.prototype, "listen");
-  onTestFinished(() => listen.mockRestore());
+  using listen = vi.spyOn(Server.prototype, "listen");
   expect(await reservePort(port)).toBeUndefined();
   expect(await reservePort(port + 10_000)).toBeUndefined();
   expect(listen).not.toHaveBeenCalled();

@@ -55,7 +55,7 @@ async function startRelay() {
       server.on("data", (data) => answer.push(data)).on("error", () => {});
       server.on("close", () => client.end(Buffer.concat(answer)));
     });
-  }).listen(0, host);
+  }).listen(await freePort(), host);
   await once(relay, "listening");
   onTestFinished(() => void relay.close());
   return { counts, port: (relay.address() as AddressInfo).port };
@@ -127,7 +127,7 @@ it("closing a client during a handshake with a Sentinel whose certificate is bad
       .on("error", () => sentinel.destroy())
       .pipe(sentinel)
       .pipe(socket);
-  }).listen(0, host);
+  }).listen(await freePort(), host);
   await once(trusted, "listening");
   onTestFinished(() => void trusted.close());
   for (const { Redis } of ioredis.drivers) {

@@ -13,7 +13,7 @@ const HOST = "127.0.0.1";
 export async function reservePort(wanted: number): Promise<number | undefined> {
   const listener = createServer();
   try {
-    // If another test has reserved this port, even a brief listener could keep its server from restarting.
+    // UDP comes first: even a brief listener on a reserved port could keep another test's server from restarting.
     if (wanted !== 0) await bindUdpPort(wanted);
     await once(listener.listen(wanted, HOST), "listening");
     const { port } = listener.address() as AddressInfo;
