@@ -42,7 +42,9 @@ const VERSIONS = [
   { nest: "10", queues: "10", bullmq: "5", libraries: BOTH },
   { nest: "11", queues: "11", bullmq: "5", libraries: BOTH },
   // This is the last version that orders modules only by their imports.
-  { nest: "12.7", queues: "12", bullmq: "6", libraries: BOTH },
+  { nest: "12.7", queues: "12.0.0", bullmq: "6", libraries: BOTH },
+  // Later versions of @nestjs/bullmq stop their workers in onModuleDestroy, so they need no check.
+  { nest: "12", queues: "12.0.0", bullmq: "6", libraries: ["@nestjs/bullmq"] },
   { nest: "12", queues: "12", bullmq: "6", libraries: BOTH },
 ];
 
@@ -55,6 +57,8 @@ describe.each(VERSIONS)(
   "Nest $nest, queue modules $queues",
   ({ nest, queues, bullmq, libraries }) => {
     const followsInjections = nest === "12" || nest === "latest";
+    const needsCheck = (library: string) =>
+      library === "@nestjs/bull" || (queues !== "12" && queues !== "latest");
     let project: string;
 
     async function runProgram<Output>(...args: string[]): Promise<Output> {
@@ -86,7 +90,7 @@ describe.each(VERSIONS)(
         expect(refused.filter(({ jobsWithoutCheck }) => jobsWithoutCheck!.failed === 0)).toEqual(
           [],
         );
-        expect(refused.length).toBeGreaterThan(0);
+        expect(refused.length > 0).toBe(needsCheck(library));
         expect(refused.length).toBeLessThan(results.length);
       },
     );
@@ -100,7 +104,7 @@ describe.each(VERSIONS)(
         const lateKind = isBull ? "late queue" : "late registrar";
         for (const result of results) {
           const description = JSON.stringify(result);
-          if (followsInjections && result.kind === lateKind) {
+          if (followsInjections && needsCheck(library) && result.kind === lateKind) {
             expect(result.refusal, description).toBeUndefined();
             expect(result.logged, description).toEqual([
               expect.stringMatching(/^RedlockModule will shut down before the workers/),
@@ -132,7 +136,9 @@ describe.each(VERSIONS)(
           lockingModuleInDynamicRoot: !followsInjections,
         });
       });
+    }
 
+    if (nest !== "10" && needsCheck("@nestjs/bullmq")) {
       it("the advice of a refusal keeps the database open, also if the root module is dynamic", async () => {
         expect(await runProgram("database.mjs", "--refused")).toEqual({
           staticRoot: true,
