@@ -1,3 +1,4 @@
+import { CLOSING_CAUSES } from "@redlatch/connection";
 import type { ConnectContext, DriverConnection } from "@redlatch/driver";
 import type { RedisClient } from "./client.ts";
 
@@ -51,12 +52,12 @@ async function greet(client: RedisClient, database: number): Promise<void> {
   }
 }
 
-/** Bun has the same error for a server that is down, an unknown host, and a server that expects TLS. */
+/** Bun has the same error for a server that is down, an unknown host, and a server that closes the connection. */
 function explainFailure(cause: unknown): unknown {
   const code = cause instanceof Error && "code" in cause ? cause.code : undefined;
   if (code !== "ERR_REDIS_CONNECTION_CLOSED") return cause;
   return new Error(
-    "the connection was refused or closed. Is the server running, and do both ends use TLS, or neither?",
+    `the connection was refused or closed. Is the server running, and do both ends use TLS, or neither? ${CLOSING_CAUSES}`,
     { cause },
   );
 }

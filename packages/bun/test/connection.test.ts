@@ -50,7 +50,11 @@ it("a server that refuses the PING but keeps the connection gets commands", asyn
 
 it.each([
   ["ERR_REDIS_AUTHENTICATION_FAILED", "WRONGPASS invalid password", "WRONGPASS invalid password"],
-  ["ERR_REDIS_CONNECTION_CLOSED", "Connection closed", "Is the server running"],
+  [
+    "ERR_REDIS_CONNECTION_CLOSED",
+    "Connection closed",
+    "Is the server running, and do both ends use TLS, or neither? The server may be at maxclients",
+  ],
 ])("a connection that fails with %s is closed, and explained", async (code, message, reason) => {
   const cause = Object.assign(new Error(message), { code });
   const clients = stubBun((client) => {

@@ -1,16 +1,21 @@
 import {
   errorFields,
   errorText,
+  isClosedWithoutReason,
   isConnectTimeout,
+  isRefusedOrClosed,
   markConnectionLost,
   markHasRun,
   markNotSent,
-  mayBeTlsMismatch,
 } from "@redlatch/core/internal";
 import type { Connector } from "./driver.ts";
 
 const TLS_QUESTION = ". Do both ends use TLS, or neither?";
 const TIMEOUT_CAUSES = ". The server may be unreachable, or DNS may be slow";
+
+/** Why a server may close a new connection. Errors are classified by their words, so this must contain none of those. */
+export const CLOSING_CAUSES: string =
+  "The server may be at maxclients, be in protected mode or need a client certificate, or a proxy may have no server or refuse this client";
 
 /** A slow handshake looks the same as one in which only one side uses TLS. The core looks for "connecting". */
 export const STILL_CONNECTING: string =
@@ -32,7 +37,9 @@ export function hidePassword(error: unknown): void {
 export function describeAttempt(cause: unknown): string {
   const fact = errorText(cause ?? STILL_CONNECTING);
   if (isConnectTimeout(fact)) return fact + TIMEOUT_CAUSES + TLS_QUESTION;
-  return mayBeTlsMismatch(fact) ? fact + TLS_QUESTION : fact;
+  if (isRefusedOrClosed(fact))
+    return `${fact} Is the server running? ${CLOSING_CAUSES}${TLS_QUESTION}`;
+  return isClosedWithoutReason(fact) ? `${fact}. ${CLOSING_CAUSES}${TLS_QUESTION}` : fact;
 }
 
 /** The error of a command that has lost its connection before the answer. */

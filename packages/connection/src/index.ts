@@ -1,6 +1,7 @@
 export { isInDatabase, warnOfOtherDatabase } from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
 export {
+  CLOSING_CAUSES,
   hidePassword,
   notSent,
   STILL_CONNECTING,

@@ -1,6 +1,9 @@
 import { isServerError, isUnanswered, markUnanswered } from "@redlatch/core/internal";
 import { expect, it } from "vitest";
-import { hidePassword, notSent } from "../src/index.ts";
+import * as errorKinds from "../../core/src/base/error-kinds.ts";
+import { adviseOnSlowConnection } from "../../core/src/nodes/timeout-error.ts";
+import { connectionLost, describeAttempt } from "../src/errors.ts";
+import { CLOSING_CAUSES, hidePassword, notSent } from "../src/index.ts";
 
 const OPEN = { isOpen: true };
 
@@ -18,13 +21,53 @@ it.each<[unknown, string]>([
   });
 });
 
-it.each(["Socket closed unexpectedly", "read ECONNRESET"])(
-  "an attempt that fails with '%s' asks about TLS, unless the client is closed",
+const CLOSINGS = [
+  "Socket closed unexpectedly",
+  "read ECONNRESET",
+  "write EPIPE",
+  "Connection reset by peer (os error 104)",
+  "Broken pipe (os error 32)",
+  "Client network socket disconnected before secure TLS connection was established",
+];
+const REFUSED_OR_CLOSED = "Failed to refresh slots cache.: Connection is closed.";
+
+it.each(CLOSINGS)("an attempt that fails with '%s' lists the likely causes", (reason) => {
+  expect(notSent("cache", OPEN, new Error(reason)).message).toBe(
+    `not connected to cache: ${reason}. ${CLOSING_CAUSES}. Do both ends use TLS, or neither?`,
+  );
+});
+
+it("an attempt that may also have been refused asks first whether the server is running", () => {
+  expect(describeAttempt(new Error(REFUSED_OR_CLOSED))).toBe(
+    `${REFUSED_OR_CLOSED} Is the server running? ${CLOSING_CAUSES}. Do both ends use TLS, or neither?`,
+  );
+});
+
+it("neither a closed client nor a command in flight gets the list of causes", () => {
+  const cause = new Error("read ECONNRESET");
+  expect(notSent("cache", { isOpen: false }, cause).message).not.toMatch(/maxclients|TLS/);
+  expect(connectionLost("cache", cause).message).toBe("not connected to cache: read ECONNRESET");
+});
+
+it.each(["ERR max number of clients reached", "ERR the backend was closed unexpectedly"])(
+  "the server's reason '%s' gets no list of causes",
   (reason) => {
-    expect(notSent("cache", OPEN, new Error(reason)).message).toBe(
-      `not connected to cache: ${reason}. Do both ends use TLS, or neither?`,
-    );
-    expect(notSent("cache", { isOpen: false }, new Error(reason)).message).not.toContain("TLS");
+    expect(describeAttempt(new Error(reason))).toBe(reason);
+  },
+);
+
+it.each([...CLOSINGS, REFUSED_OR_CLOSED])(
+  "the list of causes does not change how '%s' is classified",
+  (reason) => {
+    // This question makes sure that the list is added only once.
+    const { isRefusedOrClosed: _, ...kinds } = errorKinds;
+    const classify = (text: string) => ({
+      advice: adviseOnSlowConnection({ notReady: text } as never, 100, { ttlMs: 1_000 } as never),
+      kinds: Object.entries(kinds)
+        .filter(([, ask]) => ask(new Error(text), { hasCredentials: false }) === true)
+        .map(([name]) => name),
+    });
+    expect(classify(describeAttempt(new Error(reason)))).toEqual(classify(reason));
   },
 );
 

@@ -25,6 +25,7 @@ export {
   restServer,
 } from "./rest/rest-server.ts";
 export { type Companion, startCompanion } from "./servers/companion.ts";
+export { fillServer } from "./servers/fill-server.ts";
 export type { Persistence } from "./servers/persistence.ts";
 export type { RealServer, ServerOptions } from "./servers/real-server.ts";
 export { hurryReplicas, replicate } from "./servers/replicate.ts";
