@@ -12,6 +12,10 @@ export function canFallBack(client: UserClient, cause: unknown): boolean {
   return client.isReady && !isWorkerd() && isLoginRefused(cause, client);
 }
 
+/** Does not begin with the server's code, which the core would take for a rejection of the command that has run. */
+const checkFailed = (cause: unknown): Error =>
+  new Error(`cannot check the database of your client: ${errorText(cause)}`, { cause });
+
 /** Sends commands over the user's own connection while the server turns ours away, as after `client.auth()`. */
 export class Fallback {
   readonly #client: UserClient;
@@ -32,16 +36,18 @@ export class Fallback {
     if (!this.#wasInDatabase) await this.#checkDatabase(key, loginError);
     this.#wasUsed = true;
     // Sent together, so that no select() comes between them.
-    const [isStillInDatabase, reply] = await Promise.all([
+    const [check, reply] = await Promise.allSettled([
       isInDatabase(this.#client, key),
       this.#client.send(command),
     ]);
-    this.#wasInDatabase = isStillInDatabase;
-    if (!isStillInDatabase) throw this.#otherDatabase(loginError);
+    if (reply.status === "rejected") throw reply.reason;
+    if (check.status === "rejected") throw checkFailed(check.reason);
+    this.#wasInDatabase = check.value;
+    if (!this.#wasInDatabase) throw this.#otherDatabase(loginError);
     warnOnce(
       `locks on ${this.#client.name} now share your client's connection, and waiting calls poll, because the server refuses another one (${errorText(loginError)}). Keep valid credentials in the client's URL or options`,
     );
-    return reply;
+    return reply.value;
   }
 
   async #checkDatabase(key: string, loginError: unknown): Promise<void> {

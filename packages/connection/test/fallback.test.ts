@@ -1,3 +1,4 @@
+import { cannotStore, wasRejectedBeforeWriting } from "@redlatch/core/internal";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { isInDatabase, type UserClient, warnOfOtherDatabase } from "../src/index.ts";
 import { IS_IN_DATABASE } from "../src/lua/scripts.generated.ts";
@@ -128,6 +129,27 @@ it("a command fails with the refusal of our login if the user's connection does 
   expect(await peek(send())).toMatchObject({ code: "NOT_SENT", cause: { message: WRONGPASS } });
   expect(shared.names).toEqual(["EVAL"]);
 });
+
+const OOM = "OOM command not allowed when used memory > 'maxmemory'";
+
+it("a failed check of the database does not pass for a rejection of the command beside it", async () => {
+  const { shared, send } = superviseRefused();
+  await peek(send());
+  shared.replies["EVAL"] = new Error(OOM);
+  const error = await peek(send());
+  expect(error).toMatchObject({ message: `cannot check the database of your client: ${OOM}` });
+  expect([wasRejectedBeforeWriting(error), cannotStore(error)]).toEqual([false, false]);
+});
+
+it.each([OOM, "NOSCRIPT No matching script"])(
+  "a command that fails with '%s' keeps that error if the check of the database also fails",
+  async (message) => {
+    const { shared, send } = superviseRefused();
+    await peek(send());
+    shared.replies = { EVAL: new Error(OOM), EVALSHA: new Error(message) };
+    expect(await peek(send())).toBe(shared.replies["EVALSHA"]);
+  },
+);
 
 it("a client without databases, as of a Cluster, stands in without a check", async () => {
   const { shared, send } = superviseRefused({ database: undefined });

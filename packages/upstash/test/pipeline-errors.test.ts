@@ -1,5 +1,5 @@
 import type { Command } from "@redlatch/core";
-import { isNotSent } from "@redlatch/core/internal";
+import { isNotSent, wasRejectedBeforeWriting } from "@redlatch/core/internal";
 import { afterEach, expect, it, vi } from "vitest";
 import { readOutcomes } from "../src/response.ts";
 
@@ -62,6 +62,33 @@ it("each error of a pipeline hides the secrets of all commands, also of those th
     "a *** *** ***",
     "b *** *** ***",
   ]);
+});
+
+/** Reads a response that has one error for a pipeline of two commands, and returns what that throws. */
+function readSharedError(error: string): unknown {
+  const commands: Command[] = [["PING"], ["PING"]];
+  const response = new Response(null, { status: 400 });
+  try {
+    return readOutcomes({
+      commands,
+      accessToken: "access",
+      response,
+      body: `{"error":"${error}"}`,
+    });
+  } catch (thrown) {
+    return thrown;
+  }
+}
+
+it("one error for a whole pipeline does not pass for the rejection of each command", () => {
+  const error = readSharedError("OOM command not allowed");
+  expect(error).toMatchObject({ message: expect.stringContaining("OOM command not allowed") });
+  expect(wasRejectedBeforeWriting(error)).toBe(false);
+});
+
+it("a pipeline that Upstash rejects as a whole counts as not sent", () => {
+  const message = "NOAUTH Authentication required";
+  expect(readSharedError(message)).toMatchObject({ message, code: "NOT_SENT" });
 });
 
 it("equal errors of a pipeline each say whether their own command may have run", () => {

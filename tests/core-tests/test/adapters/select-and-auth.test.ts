@@ -1,6 +1,8 @@
-import { Redlock } from "@redlatch/core";
+import { ReadWriteLock, Redlock } from "@redlatch/core";
+import { nodeRedisNode } from "@redlatch/redis";
 import { outcome } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
+import * as redis from "../../../../packages/redis/test/drivers.ts";
 import { adapters, asApp, collectWarnings, send, startServer } from "./clients.ts";
 
 /** A timeout on a busy machine would add a warning. */
@@ -89,3 +91,24 @@ describe.each(adapters)("$driver", ({ open }) => {
     },
   );
 });
+
+it.each(redis.drivers)(
+  "a pool of $driver leaves no read lock behind if only the check of its shared connection is rejected",
+  async ({ createClientPool }) => {
+    const [server, warnings] = [await startServer(), collectWarnings()];
+    const pool = redis.closing(createClientPool({ url: asApp(server) }).on("error", () => {}));
+    await pool.connect();
+    await pool.ping();
+    await server.command("ACL", "SETUSER", "app", ">new", "<old");
+    const redlock = new Redlock([nodeRedisNode(pool)], PATIENT);
+    redlock.on("nodeFailed", () => {});
+    const { read } = new ReadWriteLock(redlock, "report");
+    await read.using(() => {});
+    expect(warnings).toEqual([expect.stringContaining("share your client's connection")]);
+
+    // A full server still grants read locks.
+    await server.command("CONFIG", "SET", "maxmemory", "1");
+    await expect(read.tryAcquire()).rejects.toThrow("OOM");
+    await expect.poll(() => server.command("EXISTS", "lock:report"), { timeout: 10_000 }).toBe(0);
+  },
+);
