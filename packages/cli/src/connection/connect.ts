@@ -1,6 +1,8 @@
 import { type RedisNode, Redlock } from "@redlatch/core";
 import { UsageError } from "../errors/usage-error.ts";
+import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { describeRefusedDatabase } from "./cluster-mistakes.ts";
 import { findAddresses, type NodeOptions } from "./find-addresses.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
 import { type LockSettings, readLockSettings } from "./lock-settings.ts";
@@ -20,12 +22,14 @@ export interface Connection {
   close(): Promise<void>;
 }
 
-/** How a command takes its locks. */
-interface LockingOptions {
+/** What differs between the commands. */
+interface ConnectOptions {
   /** How many replicas of each server have to acknowledge a lock. */
   readonly minReplicas?: number;
   /** Whether locks get fencing tokens, which can prolong a quarantine. */
   readonly fencing?: boolean;
+  /** Whether to say on standard error that a Cluster refuses the database in its address. */
+  readonly warnsOfDatabase?: boolean;
 }
 
 /**
@@ -38,7 +42,7 @@ interface LockingOptions {
 export async function connect(
   options: NodeOptions,
   { environment, interrupted, stderr }: Pick<Terminal, "environment" | "stderr" | "interrupted">,
-  { minReplicas = 0, fencing = false }: LockingOptions = {},
+  { minReplicas = 0, fencing = false, warnsOfDatabase = true }: ConnectOptions = {},
 ): Promise<Connection> {
   const { addresses, source } = findAddresses(options, environment);
   // That is what a missing secret leaves.
@@ -51,6 +55,7 @@ export async function connect(
       "--min-replicas and REDLATCH_MIN_REPLICAS do not work over HTTP, as WAIT needs a connection",
     );
   const links = addresses.map((address) => openLink(address, tls, minReplicas));
+  if (warnsOfDatabase) warnOfRefusedDatabases(links, { stderr });
   const disconnect = (): void => {
     for (const link of links) link.close();
   };
@@ -65,6 +70,14 @@ export async function connect(
     disconnect();
     throw error;
   }
+}
+
+/** The command goes on, because it can share the locks of database 0 with other clients. */
+function warnOfRefusedDatabases(links: readonly Link[], terminal: Pick<Terminal, "stderr">): void {
+  for (const link of links)
+    link.onRefusedDatabase?.((refusal) =>
+      say(terminal, `${link.node.name} ${describeRefusedDatabase(link, refusal)}`),
+    );
 }
 
 function createRedlock(

@@ -1,11 +1,13 @@
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { RedisNode } from "@redlatch/core";
-import { isMoved } from "@redlatch/core/internal";
+import { isMoved, isNotSent, isSelectRefused } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { Cluster, Redis, type RedisOptions } from "ioredis";
 import type { Address } from "./address.ts";
+import { NoAddressError } from "./cluster-mistakes.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
+import { probe } from "./probe.ts";
 
 const retryDelayMs = (attempts: number): number => Math.min(attempts * 100, 1_000);
 
@@ -30,6 +32,8 @@ export class RedisLink implements Link {
   readonly #client: Redis;
   #cluster: Cluster | undefined;
   #current: RedisNode;
+  #selectError: Error | undefined;
+  #onRefusedDatabase: ((refusal: Error) => void) | undefined;
 
   constructor(address: Address, tls: ConnectionOptions | undefined, minReplicas = 0) {
     this.address = address;
@@ -40,10 +44,17 @@ export class RedisLink implements Link {
       ...this.#locate(),
       retryStrategy: retryDelayMs,
     });
+    // ioredis reports a refused SELECT only by this event, and goes on in database 0.
+    this.#client.on("error", (error) => {
+      if (!isSelectRefused(error)) return;
+      this.#selectError = error;
+      this.#reportRefusedDatabase();
+    });
     this.#current = ioredisNode(this.#client, this.#nodeOptions());
     if (address.kind === "tcp" && address.seeds.length > 0) this.#joinCluster();
     const send: RedisNode["send"] = (command, options) =>
       this.#current.send(command, options).catch((error: Error) => {
+        if (isNotSent(error) && this.#announcesNoAddress()) throw new NoAddressError();
         if (!isMoved(error)) throw error;
         this.#joinCluster();
         return this.#current.send(command, options);
@@ -60,14 +71,35 @@ export class RedisLink implements Link {
     return this.#cluster !== undefined;
   }
 
+  get databaseRefusal(): Error | undefined {
+    return this.hasJoinedCluster ? this.#selectError : undefined;
+  }
+
+  onRefusedDatabase(listener: (refusal: Error) => void): void {
+    this.#onRefusedDatabase = listener;
+    this.#reportRefusedDatabase();
+  }
+
   async findShards(): Promise<readonly RedisNode[]> {
-    if (!this.#cluster && !(await this.#isCluster())) return [this.node];
+    if (!this.#cluster && !(await this.#hasMode("cluster"))) return [this.node];
     const cluster = this.#joinCluster();
     if (cluster.status !== "ready") await new Promise((resolve) => cluster.once("ready", resolve));
     return cluster.nodes("master").map((master) => ({
       name: `${master.options.host}:${master.options.port}`,
       send: ([name, ...args]) => master.call(name, ...args),
     }));
+  }
+
+  async isSentinel(): Promise<boolean> {
+    return this.address.kind !== "sentinel" && this.#hasMode("sentinel");
+  }
+
+  async probe(): Promise<string> {
+    const { kind, host, port, target, options } = this.address;
+    // The failure may be that of any Sentinel, or of the master that they name.
+    if (kind === "sentinel") return "";
+    const endpoint = kind === "unix" ? { path: target } : { host, port, family: options.family };
+    return probe(endpoint, this.#tlsOptions());
   }
 
   openDatabase0(): Link {
@@ -83,11 +115,22 @@ export class RedisLink implements Link {
   }
 
   /** Asks by HELLO, which no ACL can deny. */
-  async #isCluster(): Promise<boolean> {
+  async #hasMode(mode: "cluster" | "sentinel"): Promise<boolean> {
     const reply = await this.#client
       .call("HELLO", this.#client.options.protocol ?? 2)
       .catch(() => []);
-    return Object.values(reply as object).includes("cluster");
+    return Object.values(reply as object).includes(mode);
+  }
+
+  /** ioredis leaves out a server without an address, so that its slots have no server. */
+  #announcesNoAddress(): boolean {
+    return this.#cluster?.slots[0]?.length === 0;
+  }
+
+  #reportRefusedDatabase(): void {
+    if (!this.databaseRefusal) return;
+    this.#onRefusedDatabase?.(this.databaseRefusal);
+    this.#onRefusedDatabase = undefined;
   }
 
   #joinCluster(): Cluster {
@@ -103,6 +146,7 @@ export class RedisLink implements Link {
       ...this.#nodeOptions(),
       name: this.#current.name,
     });
+    this.#reportRefusedDatabase();
     return this.#cluster;
   }
 
@@ -112,12 +156,14 @@ export class RedisLink implements Link {
   }
 
   #clientOptions(): Options {
-    const { host, usesTls, options } = this.address;
-    const tls = (usesTls || this.#tls) && {
-      ...(!isIP(host) && { servername: host }),
-      ...this.#tls,
-    };
-    return { ...CLIENT_OPTIONS, ...(options as Options), ...(tls && { tls }) };
+    const tls = this.#tlsOptions();
+    return { ...CLIENT_OPTIONS, ...(this.address.options as Options), ...(tls && { tls }) };
+  }
+
+  #tlsOptions(): ConnectionOptions | undefined {
+    const { host, usesTls } = this.address;
+    if (!usesTls && !this.#tls) return undefined;
+    return { ...(!isIP(host) && { servername: host }), ...this.#tls };
   }
 
   #locate(): Options {
@@ -125,7 +171,7 @@ export class RedisLink implements Link {
     if (kind === "unix") return { path: target };
     if (kind === "tcp") return { host, port };
     // Sentinels and masters have several names, so none of them is sent.
-    const tls = this.#clientOptions().tls && { ...this.#tls };
+    const tls = this.#tlsOptions() && { ...this.#tls };
     return {
       name: target,
       sentinels: [{ host, port }, ...seeds],

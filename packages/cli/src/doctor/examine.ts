@@ -51,13 +51,15 @@ export async function examine(
 }
 
 async function examineFirst(server: Server): Promise<readonly Finding[]> {
-  const node = server.node.name;
   const problem = await checkReachable(server);
-  if (problem) return [{ check: "reachable", node, ...problem }];
-  return [
-    { check: "reachable", node, level: "ok" },
-    await run("replica", onEachShard(checkMaster), server),
-  ];
+  const reachable: Finding = {
+    check: "reachable",
+    node: server.node.name,
+    level: "ok",
+    ...problem,
+  };
+  if (reachable.level === "error") return [reachable];
+  return [reachable, await run("replica", onEachShard(checkMaster), server)];
 }
 
 async function examineFurther(

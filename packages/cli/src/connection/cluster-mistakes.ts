@@ -1,0 +1,15 @@
+import { reasonText } from "../errors/reason.ts";
+import type { Link } from "./link.ts";
+
+/** Explains the `databaseRefusal` of a link. The text follows the name of its node. */
+export const describeRefusedDatabase = ({ address }: Link, refusal: Error): string =>
+  `is a Cluster that refuses database ${address.options.db} (${reasonText(refusal)}), so any lock goes to database 0. Remove the database from the address, or correct it`;
+
+/** The server of a Cluster learns its own address from the others. If it is alone, clients cannot find it. */
+export class NoAddressError extends Error {
+  readonly code = "NOT_SENT";
+
+  constructor() {
+    super("the Cluster announces no address for its server. Set cluster-announce-ip there");
+  }
+}

@@ -1,0 +1,72 @@
+import { requireProgram, startCluster, startServers } from "@redlatch/test-servers";
+import { expect, it } from "vitest";
+import { runRedlatch } from "../../../../../packages/cli/test/start-redlatch.ts";
+
+const COMMANDS = ["run job -- true", "status job", "list", "release --force job"];
+const REFUSAL = /is a Cluster that refuses database 1 \(ERR .*\), so any lock goes to database 0/g;
+
+async function call(line: string, nodes: string) {
+  const { code, stdout, stderr } = await runRedlatch(nodes, ...line.split(" "));
+  return { code, text: stdout + stderr };
+}
+
+const startValkey = (databases: number) =>
+  startCluster(2, {
+    program: requireProgram("valkey"),
+    args: ["--cluster-databases", `${databases}`],
+  });
+
+it("each command says once that a Cluster refuses its database, and still works", async () => {
+  await using cluster = await startCluster(2, { password: "s3cret" });
+  const [first, second] = cluster.servers;
+  for (const nodes of [`${first!.url}/1`, `${first!.url}/1?cluster=127.0.0.1:${second!.port}`]) {
+    for (const line of [...COMMANDS, "doctor"]) {
+      const { code, text } = await call(line, nodes);
+      expect(text.match(REFUSAL), line).toHaveLength(1);
+      expect(code, line).toBe(0);
+    }
+  }
+  const { text } = await call("doctor --only locks", `${first!.url}/1`);
+  expect(text).toMatch(/^warning +reachable .*\nok +replica\nok +locks\n/);
+  expect((await call("status job", `${first!.url}/0`)).text).not.toMatch(/database/);
+});
+
+it("no command objects to a database that a Cluster of Valkey has", async () => {
+  await using cluster = await startValkey(2);
+  for (const line of [...COMMANDS, "doctor"]) {
+    expect(await call(line, `${cluster.servers[0]!.url}/1`), line).toEqual({
+      code: 0,
+      text: expect.not.stringContaining("database"),
+    });
+  }
+});
+
+it("each command names a database that a Cluster of Valkey lacks", async () => {
+  await using cluster = await startValkey(1);
+  for (const line of [...COMMANDS, "run --wait 20s job -- true", "doctor"]) {
+    const { text } = await call(line, `${cluster.servers[0]!.url}/1`);
+    expect(text, line).toContain("DB index is out of range");
+  }
+});
+
+it("a single server that lacks the database is not called a Cluster", async () => {
+  await using pool = await startServers(1);
+  expect(await call("status job", `${pool.servers[0]!.url}/99`)).toEqual({
+    code: 69,
+    text: expect.not.stringContaining("Cluster"),
+  });
+});
+
+it("each command names the setting that a Cluster of one server needs, and works with it", async () => {
+  await using cluster = await startCluster(1, { args: ["--cluster-announce-ip", ""] });
+  const server = cluster.servers[0]!;
+  for (const line of [...COMMANDS, "doctor"]) {
+    const { code, text } = await call(line, `${server.url}/1`);
+    expect(text, line).toContain("Set cluster-announce-ip");
+    expect(text.match(REFUSAL), line).toHaveLength(1);
+    expect(text, line).not.toContain("TLS");
+    expect(code, line).toBe(line === "doctor" ? 1 : 69);
+  }
+  await server.command("CONFIG", "SET", "cluster-announce-ip", server.host);
+  expect(await call("run job -- true", server.url)).toEqual({ code: 0, text: "" });
+});
