@@ -52,6 +52,8 @@ const COMMITS = {
   "remembered-outages": "352b4e6f501a2c9995a355694de3c964336300de",
   /** Version 0.7.9: shorter pauses between the releases that are repeated while a server restarts. */
   "shortened-release-pauses": "705b233b29c83a76a934a81f7552e37a12fafc90",
+  /** Version 0.7.10: no repeated undo of an attempt that Redis has rejected. */
+  "settled-rejections": "5f650573eda4f16f7e8e3e6b8007e064e1c569db",
 };
 
 export type Release = keyof typeof COMMITS;
