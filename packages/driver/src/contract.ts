@@ -27,8 +27,8 @@ export interface ConnectContext {
  */
 export interface DriverConnection {
   /**
-   * Sends a command. Resolves with Redis' reply, or rejects with Redis' message, beginning with its code, such as
-   * `OOM`. Never begin a message of your own with such a code.
+   * Sends a command. Resolves with Redis' reply, or rejects with Redis' message, beginning with its code and a
+   * space, as in `OOM command not allowed`. Never begin a message of your own that way.
    *
    * @param options - `key` is the first key of the command, for clients that route by key.
    */

@@ -68,9 +68,9 @@ export interface RedisNode {
   /**
    * Sends a command. Resolves with Redis' reply, or rejects with Redis' error.
    *
-   * If the message begins with `BUSY`, `CLUSTERDOWN`, `LOADING`, `MISCONF`, `NOAUTH`, `NOREPLICAS`, `OOM` or `READONLY`,
-   * the core concludes that the command has written nothing. So keep Redis' code at the start of its message, and begin
-   * no other message with one.
+   * If the message begins with `BUSY`, `CLUSTERDOWN`, `LOADING`, `MISCONF`, `NOAUTH`, `NOREPLICAS`, `OOM` or `READONLY`
+   * and a space, the core concludes that the command has written nothing. So keep the start of Redis' message as it is,
+   * and begin no other message that way.
    *
    * Three properties of an error also help the core:
    *

@@ -1,8 +1,10 @@
-import type { RedisNode } from "@redlatch/core";
+import { readFileSync } from "node:fs";
+import { defineNode, type RedisNode, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { editText, startCluster, startServers, tcpProxy } from "@redlatch/test-servers";
 import { conformanceCases, silenceCases } from "@redlatch/testing/conformance";
 import { Cluster, Redis } from "ioredis";
+import { createClient } from "redis4";
 import { expect, it, onTestFinished } from "vitest";
 import { socketNode } from "../adapters/socket-driver.ts";
 import { runBlock } from "./run-block.ts";
@@ -72,3 +74,28 @@ it("the guide's driver of one line passes the conformance cases on ioredis", asy
   for (const { name, run } of conformanceCases)
     await expect(run(node), name).resolves.toBeUndefined();
 });
+
+it.each([false, true])(
+  "the guide's line for node-redis 4 takes and releases a lock with legacyMode %s",
+  async (legacyMode) => {
+    const guide = readFileSync(new URL("../../../../docs/guides/own-driver.md", import.meta.url));
+    const [, line = ""] = /With node-redis 4, write `(.+?)`/.exec(`${guide}`) ?? [];
+    const [, method = ""] = /`legacyMode`,\scall\s`(.+?)`/.exec(`${guide}`) ?? [];
+    const code = legacyMode ? editText(line, ["client.sendCommand", method]) : line;
+    await using pool = await startServers(1);
+    const server = pool.servers[0]!;
+    const client = createClient({ url: server.url, legacyMode });
+    await client.connect();
+    const createNode = new Function("defineNode", "name", "client", `return ${code}`);
+    const redlock = new Redlock([createNode(defineNode, "cache", client)], {
+      nodeTimeoutMs: 5_000,
+    });
+    const countKeys = () => server.command("EXISTS", "lock:a");
+    try {
+      expect([await redlock.using("a", countKeys), await countKeys()]).toEqual([1, 0]);
+    } finally {
+      await redlock.close();
+      await client.disconnect();
+    }
+  },
+);
