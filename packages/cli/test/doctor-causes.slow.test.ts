@@ -64,7 +64,7 @@ const serve = (onConnection: (socket: Socket) => void): Promise<string> =>
 
 const withPassword = (url: string): string => url.replace("//", `//:${PASSWORD}@`);
 
-/** Returns what doctor says about each address. Expects that one of them is not reachable. */
+/** Expects that exactly one address is not reachable, and returns what doctor says about it. */
 async function diagnose(nodes: string, flags = ""): Promise<string> {
   const line = `doctor --json --only locks ${flags}`.trim();
   const { code, text } = await callRedlatch(line, { REDLATCH_NODES: nodes }).ended;
@@ -188,4 +188,9 @@ it.each(["", "/1"])("doctor names a Sentinel with a password at the path '%s'", 
 it("doctor does not take a server that has renamed PTTL for a Sentinel", async () => {
   const server = await startServer({ args: ["--rename-command", "PTTL", "OTHER"] });
   expect(await diagnose(server.url)).toBe("does not answer: ERR unknown command 'pttl'");
+});
+
+it("doctor names a database that the server lacks", async () => {
+  const server = await startServer({ password: PASSWORD });
+  expect(await diagnose(`${server.url}/99`)).toMatch(/^refuses database 99: .* Use a database /);
 });

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { freePort } from "@redlatch/test-servers";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { probe } from "../src/connection/probe.ts";
 
 /** Probes a server that handles its connection like this. Returns when the probe has closed the socket. */
@@ -41,6 +41,8 @@ it("a probe keeps only the beginning of a long reply", async () => {
   expect(await probeServer((socket) => socket.write("x".repeat(1_000_000)))).toHaveLength(128);
 });
 
-it("a probe gives up on a server that never answers", async () => {
-  expect(await probeServer(() => {})).toBe("");
+it("a probe gives up within two seconds on a server that never answers", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await probeServer(() => vi.advanceTimersByTime(2_000))).toBe("");
 });

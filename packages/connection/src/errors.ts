@@ -13,7 +13,7 @@ import type { Connector } from "./driver.ts";
 const TLS_QUESTION = ". Do both ends use TLS, or neither?";
 const TIMEOUT_CAUSES = ". The server may be unreachable, or DNS may be slow";
 
-/** Why a server may close a new connection. Errors are classified by their words, so this must contain none of those. */
+/** Why a server may close a new connection. Must contain no word by which the core classifies an error. */
 export const CLOSING_CAUSES: string =
   "The server may be at maxclients, be in protected mode or need a client certificate, or a proxy may have no server or refuse this client";
 

@@ -13,7 +13,7 @@ export function canFallBack(client: UserClient, cause: unknown): boolean {
 }
 
 /** Does not begin with the server's code, which the core would take for a rejection of the command that has run. */
-const checkFailed = (cause: unknown): Error =>
+const createCheckError = (cause: unknown): Error =>
   new Error(`cannot check the database of your client: ${errorText(cause)}`, { cause });
 
 /** Sends commands over the user's own connection while the server turns ours away, as after `client.auth()`. */
@@ -41,7 +41,7 @@ export class Fallback {
       this.#client.send(command),
     ]);
     if (reply.status === "rejected") throw reply.reason;
-    if (check.status === "rejected") throw checkFailed(check.reason);
+    if (check.status === "rejected") throw createCheckError(check.reason);
     this.#wasInDatabase = check.value;
     if (!this.#wasInDatabase) throw this.#otherDatabase(loginError);
     warnOnce(

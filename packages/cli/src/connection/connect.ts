@@ -72,7 +72,7 @@ export async function connect(
   }
 }
 
-/** The command goes on, because it can share the locks of database 0 with other clients. */
+/** Does not stop the command, because the other clients of such a Cluster lock in database 0, too. */
 function warnOfRefusedDatabases(links: readonly Link[], terminal: Pick<Terminal, "stderr">): void {
   for (const link of links)
     link.onRefusedDatabase?.((refusal) =>

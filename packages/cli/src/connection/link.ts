@@ -14,7 +14,7 @@ export interface Link {
   readonly hasJoinedCluster?: boolean;
   /** The server's error, if the node has turned out to be a Cluster that refuses the database in its address. */
   readonly databaseRefusal?: Error | undefined;
-  /** Calls the listener once, as soon as that turns out. */
+  /** Calls the listener once, when `databaseRefusal` becomes known. */
   onRefusedDatabase?(listener: (refusal: Error) => void): void;
   /** The masters that the node consists of, for commands without a key. Only a Cluster has several. */
   findShards(): Promise<readonly RedisNode[]>;

@@ -1,6 +1,7 @@
 import {
   isConnectionLost,
   isNotSent,
+  isSelectRefused,
   isServerError,
   isUnknownCommand,
   looksLikeServerError,
@@ -8,6 +9,7 @@ import {
 import { NoAddressError } from "../connection/cluster-mistakes.ts";
 import { inTime } from "../connection/in-time.ts";
 import type { Link } from "../connection/link.ts";
+import { reasonText } from "../errors/reason.ts";
 
 const TIME_LIMIT_MS = 1_500;
 
@@ -45,6 +47,8 @@ export async function diagnose(link: Link, failure: Error): Promise<string | und
   if (failure instanceof NoAddressError) return failure.message;
   // A server that has renamed the command gives the same error.
   if (isUnknownCommand(failure)) return (await isSentinel(link)) ? SENTINEL : undefined;
+  if (isSelectRefused(failure.cause))
+    return `refuses database ${link.address.options.db}: ${reasonText(failure.cause as Error)}`;
   const cause = recognize(failure.message);
   if (cause || !failedWithoutReply(failure)) return cause;
   return recognize((await link.probe?.()) ?? "");

@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { runRedlatch } from "../../../../../packages/cli/test/start-redlatch.ts";
 
 const COMMANDS = ["run job -- true", "status job", "list", "release --force job"];
-const REFUSAL = /is a Cluster that refuses database 1 \(ERR .*\), so any lock goes to database 0/g;
+const REFUSAL =
+  /is a Cluster that refuses database 1 \(ERR .*\), so it can lock only in database 0/g;
 
 async function call(line: string, nodes: string) {
   const { code, stdout, stderr } = await runRedlatch(nodes, ...line.split(" "));
@@ -27,7 +28,7 @@ it("each command says once that a Cluster refuses its database, and still works"
     }
   }
   const { text } = await call("doctor --only locks", `${first!.url}/1`);
-  expect(text).toMatch(/^warning +reachable .*\nok +replica\nok +locks\n/);
+  expect(text).toMatch(/^note +reachable .*\nok +replica\nok +locks\n0 errors, 0 warnings\n$/);
   expect((await call("status job", `${first!.url}/0`)).text).not.toMatch(/database/);
 });
 
@@ -43,10 +44,11 @@ it("no command objects to a database that a Cluster of Valkey has", async () => 
 
 it("each command names a database that a Cluster of Valkey lacks", async () => {
   await using cluster = await startValkey(1);
-  for (const line of [...COMMANDS, "run --wait 20s job -- true", "doctor"]) {
-    const { text } = await call(line, `${cluster.servers[0]!.url}/1`);
-    expect(text, line).toContain("DB index is out of range");
-  }
+  const nodes = `${cluster.servers[0]!.url}/1`;
+  for (const line of COMMANDS)
+    expect((await call(line, nodes)).text, line).toContain("DB index is out of range");
+  for (const line of ["run --wait 20s job -- true", "doctor"])
+    expect((await call(line, nodes)).text.match(/refuses database 1/g), line).toHaveLength(1);
 });
 
 it("a single server that lacks the database is not called a Cluster", async () => {
