@@ -258,6 +258,9 @@ importers:
         specifier: ^1.1.1
         version: 1.1.1
     devDependencies:
+      '@redlatch/connection':
+        specifier: workspace:^
+        version: link:../connection
       '@redlatch/test-servers':
         specifier: workspace:^
         version: link:../../tests/test-servers

@@ -1,4 +1,4 @@
-import { type ServerPool, startCluster, startServers } from "@redlatch/test-servers";
+import { fillServer, type ServerPool, startCluster, startServers } from "@redlatch/test-servers";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { PERMISSIONS } from "../src/connection/acl.ts";
 import { FIRST_CONTACT_MS } from "../src/connection/link.ts";
@@ -86,6 +86,14 @@ it("doctor names the master for whose failure a Cluster is down", async () => {
     .toContain("cluster_state:fail");
   const { text } = await doctor("--strict", { REDLATCH_NODES: first!.url });
   expect(text).toContain(`its master ${master!.host}:${master!.port} does not answer`);
+});
+
+it("doctor lists the likely causes if another master of a Cluster closes its connections", async () => {
+  await using broken = await startCluster(2);
+  const [first, second] = broken.servers;
+  await fillServer(second!);
+  const { text } = await doctor("--strict", { REDLATCH_NODES: first!.url });
+  expect(text).toMatch(new RegExp(`its master \\S+:${second!.port} does not answer: .*maxclients`));
 });
 
 it("doctor reports a stopped server without waiting to learn whether it is a Cluster", async () => {

@@ -2,6 +2,7 @@ export { isInDatabase, warnOfOtherDatabase } from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
 export {
   CLOSING_CAUSES,
+  describeAttempt,
   hidePassword,
   notSent,
   STILL_CONNECTING,

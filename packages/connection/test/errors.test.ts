@@ -2,8 +2,8 @@ import { isServerError, isUnanswered, markUnanswered } from "@redlatch/core/inte
 import { expect, it } from "vitest";
 import * as errorKinds from "../../core/src/base/error-kinds.ts";
 import { adviseOnSlowConnection } from "../../core/src/nodes/timeout-error.ts";
-import { connectionLost, describeAttempt } from "../src/errors.ts";
-import { CLOSING_CAUSES, hidePassword, notSent } from "../src/index.ts";
+import { connectionLost } from "../src/errors.ts";
+import { CLOSING_CAUSES, describeAttempt, hidePassword, notSent } from "../src/index.ts";
 
 const OPEN = { isOpen: true };
 
