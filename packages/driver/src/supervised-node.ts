@@ -42,9 +42,10 @@ export interface SupervisedNodeOptions {
    */
   readonly keyPrefix?: string | undefined;
   /**
-   * For Cluster clients: takes the names of an auxiliary key and of its lock's key, and returns a name for the auxiliary
-   * key in the lock's hash slot. Return `key` itself if it is in that slot, which it is unless the client adds a prefix
-   * or `lockKey` has stray braces. A node with this option counts as a Cluster, of which a single shard can fail.
+   * For Cluster clients: takes the names of an auxiliary key and of its lock's key, and returns a name for the
+   * auxiliary key in the lock's hash slot. Return `key` itself if it is in that slot, which it is unless the client
+   * adds a prefix or `lockKey` has stray braces. A node with this option counts as a Cluster, of which a single shard
+   * can fail.
    */
   readonly colocate?: ((key: string, lockKey: string) => string) | undefined;
 }

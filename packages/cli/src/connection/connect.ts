@@ -72,7 +72,7 @@ export async function connect(
   }
 }
 
-/** Does not stop the command, because the other clients of such a Cluster lock in database 0, too. */
+/** Does not stop the command, because such an address works on Redis, where all clients lock in database 0. */
 function warnOfRefusedDatabases(links: readonly Link[], terminal: Pick<Terminal, "stderr">): void {
   for (const link of links)
     link.onRefusedDatabase?.((refusal) =>

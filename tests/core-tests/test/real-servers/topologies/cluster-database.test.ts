@@ -4,7 +4,7 @@ import { runRedlatch } from "../../../../../packages/cli/test/start-redlatch.ts"
 
 const COMMANDS = ["run job -- true", "status job", "list", "release --force job"];
 const REFUSAL =
-  /is a Cluster that refuses database 1 \(ERR .*\), so it can lock only in database 0/g;
+  /is a Cluster that refuses database 1 \(ERR .*\), so this command can lock only in database 0/g;
 
 async function call(line: string, nodes: string) {
   const { code, stdout, stderr } = await runRedlatch(nodes, ...line.split(" "));
@@ -49,6 +49,14 @@ it("each command names a database that a Cluster of Valkey lacks", async () => {
     expect((await call(line, nodes)).text, line).toContain("DB index is out of range");
   for (const line of ["run --wait 20s job -- true", "doctor"])
     expect((await call(line, nodes)).text.match(/refuses database 1/g), line).toHaveLength(1);
+});
+
+it("doctor warns if it locks in database 0 of a Cluster of Valkey that has others", async () => {
+  await using cluster = await startValkey(2);
+  const [first, second] = cluster.servers;
+  const nodes = `${first!.url}/5?cluster=127.0.0.1:${second!.port}`;
+  const { text } = await call("doctor --only locks", nodes);
+  expect(text).toMatch(/^warning +reachable .* refuses database 5 /);
 });
 
 it("a single server that lacks the database is not called a Cluster", async () => {
