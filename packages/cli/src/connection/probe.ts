@@ -10,7 +10,7 @@ const MAX_BYTES = 128;
 const HTTP_REQUEST = "HEAD / HTTP/1.0\r\n\r\n";
 
 /**
- * Opens a socket, and resolves with the first line that the server sends, or else with the socket's error or with "".
+ * Opens a socket, and resolves with the first bytes that the server sends, or else with the socket's error or with "".
  *
  * Listens before it writes, because Redis closes the socket after it has said why it refuses a client. A write would
  * then fail, and lose that reply.

@@ -45,7 +45,7 @@ const CAUSES: readonly (readonly [sign: RegExp, message: string])[] = [
 /** Finds out why the first contact with a server has failed, and returns the cause and its fix if it can. */
 export async function diagnose(link: Link, failure: Error): Promise<string | undefined> {
   if (failure instanceof NoAddressError) return failure.message;
-  // A server that has renamed the command gives the same error.
+  // An unknown command alone proves no Sentinel, because `rename-command` gives the same error.
   if (isUnknownCommand(failure)) return (await isSentinel(link)) ? SENTINEL : undefined;
   if (isSelectRefused(failure.cause))
     return `refuses database ${link.address.options.db}: ${reasonText(failure.cause as Error)}`;
