@@ -54,6 +54,8 @@ const COMMITS = {
   "shortened-release-pauses": "705b233b29c83a76a934a81f7552e37a12fafc90",
   /** Version 0.7.10: no repeated undo of an attempt that Redis has rejected. */
   "settled-rejections": "5f650573eda4f16f7e8e3e6b8007e064e1c569db",
+  /** Version 0.7.11: errors that name the likely or true cause of a failed connection. */
+  "named-connection-causes": "3eb15aea8d38f767d93424a4dd3cf3e165648d73",
 };
 
 export type Release = keyof typeof COMMITS;
