@@ -194,3 +194,13 @@ it("doctor names a database that the server lacks", async () => {
   const server = await startServer({ password: PASSWORD });
   expect(await diagnose(`${server.url}/99`)).toMatch(/^refuses database 99: .* Use a database /);
 });
+
+it("doctor names a database that Upstash refuses", async () => {
+  const url = await serve((socket) =>
+    socket.on("data", (bytes) => {
+      for (const [, name] of `${bytes}`.matchAll(/^\*\d+\r\n\$\d+\r\n(\w+)/gm))
+        socket.write(name === "select" ? "-ERR Only 0th database is supported\r\n" : "+OK\r\n");
+    }),
+  );
+  expect(await diagnose(`${url}/1?protocol=2`)).toMatch(/^refuses database 1: ERR Only 0th /);
+});

@@ -1,4 +1,4 @@
-export { isInDatabase, warnOfOtherDatabase } from "./database.ts";
+export { isInDatabase, warnOfOtherDatabase, warnOfRefusedDatabase } from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
 export {
   CLOSING_CAUSES,

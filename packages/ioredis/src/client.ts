@@ -42,7 +42,11 @@ export interface Driver extends IoredisClient {
     readonly keyPrefix?: string;
     readonly name?: string | null;
     readonly readOnly?: boolean;
-    readonly redisOptions?: { readonly password?: string; readonly keepAlive?: unknown };
+    readonly redisOptions?: {
+      readonly db?: number;
+      readonly password?: string;
+      readonly keepAlive?: unknown;
+    };
     readonly protocol?: number;
     readonly replyMapping?: string;
     readonly disableClientInfo?: boolean;

@@ -1,6 +1,11 @@
-import { type Connection, computeHashSlot, type Master } from "@redlatch/connection";
+import {
+  type Connection,
+  computeHashSlot,
+  type Master,
+  warnOfRefusedDatabase,
+} from "@redlatch/connection";
 import type { Command } from "@redlatch/core";
-import { markConnectionLost } from "@redlatch/core/internal";
+import { hasNoDatabases, isSelectRefused, markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
 import type { Driver } from "./client.ts";
 import { passKeepAliveToSubscriber } from "./sockets/keep-alive.ts";
@@ -29,6 +34,22 @@ export function routeCluster(
       passKeepAliveToSubscriber(cluster);
     },
   };
+}
+
+/**
+ * Warns if a Cluster goes on in database 0 because a server has refused its database. Only the text of the error can
+ * tell, because `hidePassword` has removed its command by then.
+ *
+ * @param name - That of the user's client. A duplicate may have other start-up nodes, and so another name.
+ */
+export function watchDatabase(cluster: Driver, name: string): void {
+  const database = cluster.options.redisOptions?.db;
+  if (!database) return;
+  cluster.on("node error", (error) => {
+    // If the Cluster has no databases, all its clients lock in database 0.
+    if (isSelectRefused(error) && !hasNoDatabases(error))
+      warnOfRefusedDatabase(name, database, error);
+  });
 }
 
 const send = (driver: Driver, command: Command): Promise<unknown> =>

@@ -1,5 +1,6 @@
 import { after, type Connection, type ConnectionEvents, SILENCE_MS } from "@redlatch/connection";
 import type { Address, Driver } from "./client.ts";
+import { watchDatabase } from "./cluster.ts";
 import { connect } from "./connection.ts";
 import {
   duplicateBehindSentinels,
@@ -7,6 +8,7 @@ import {
   duplicateClusterFromKnownNodes,
   duplicateServer,
 } from "./duplicate.ts";
+import { nodeName } from "./name.ts";
 
 export type Connect = (events: ConnectionEvents) => Connection;
 
@@ -69,7 +71,9 @@ class Discovery {
       if (state === "opening" && this.#route === route) this.#route++;
     };
     const cancelTimer = after(STUCK_MS, leaveRoute);
-    const connection = connect(duplicateForRoute(this.#client, route), {
+    const driver = duplicateForRoute(this.#client, route);
+    if (driver.isCluster) watchDatabase(driver, nodeName(this.#client));
+    const connection = connect(driver, {
       onMessage,
       onReady: () => {
         if (state === "closed") return;

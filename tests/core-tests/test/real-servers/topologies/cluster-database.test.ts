@@ -51,12 +51,29 @@ it("each command names a database that a Cluster of Valkey lacks", async () => {
     expect((await call(line, nodes)).text.match(/refuses database 1/g), line).toHaveLength(1);
 });
 
-it("doctor warns if it locks in database 0 of a Cluster of Valkey that has others", async () => {
-  await using cluster = await startValkey(2);
+it("doctor tells a database that a Cluster of Valkey refuses from a command that it forbids", async () => {
+  await using cluster = await startValkey(3);
   const [first, second] = cluster.servers;
-  const nodes = `${first!.url}/5?cluster=127.0.0.1:${second!.port}`;
-  const { text } = await call("doctor --only locks", nodes);
-  expect(text).toMatch(/^warning +reachable .* refuses database 5 /);
+  const examine = async (rules: string, path: string) => {
+    for (const server of cluster.servers)
+      await server.command("ACL", "SETUSER", "default", "+@all", ...rules.split(" "));
+    return (await call("doctor --only locks", first!.url + path)).text;
+  };
+  const others = `?cluster=127.0.0.1:${second!.port}`;
+  expect(await examine("alldbs", `/5${others}`)).toMatch(
+    /^warning +reachable .* refuses database 5 /,
+  );
+  expect(await examine("resetdbs db=0", `/1${others}`)).toMatch(
+    /^warning +reachable .* refuses database 1 \(NOPERM No permissions to access database\)/,
+  );
+  // Valkey uses the same words for a command in database 0.
+  for (const path of ["", others])
+    expect(await examine("resetdbs db=1", path)).toMatch(
+      /^error +reachable +\S+ does not answer: NOPERM No permissions to access database\n/,
+    );
+  expect(await examine("resetdbs db=1 -select", `/1${others}`)).toMatch(
+    /^error +reachable .* refuses database 1 .*'select'.* Another problem: .* to access database\n/,
+  );
 });
 
 it("a single server that lacks the database is not called a Cluster", async () => {
