@@ -46,3 +46,8 @@ it("a probe gives up within two seconds on a server that never answers", async (
   onTestFinished(() => void vi.useRealTimers());
   expect(await probeServer(() => vi.advanceTimersByTime(2_000))).toBe("");
 });
+
+it("a probe finds nothing if Node refuses to open its socket", async () => {
+  const tls = { ca: 1 as never };
+  expect(await probe({ host: "127.0.0.1", port: await freePort() }, tls)).toBe("");
+});

@@ -19,7 +19,7 @@ export function probe(
   endpoint: NetConnectOpts,
   tls: ConnectionOptions | undefined,
 ): Promise<string> {
-  return new Promise((resolve) => {
+  const answer = new Promise<string>((resolve) => {
     const socket = tls ? connectTls({ ...endpoint, ...tls }) : connect(endpoint);
     let text = "";
     let requestTimer: NodeJS.Timeout | undefined;
@@ -43,4 +43,6 @@ export function probe(
     });
     socket.on("close", finish);
   });
+  // Opening the socket throws if Node refuses an option, such as an IP address as the server name.
+  return answer.catch(() => "");
 }
