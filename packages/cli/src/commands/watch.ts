@@ -3,11 +3,14 @@ import type { Command } from "commander";
 import { type Connection, connect } from "../connection/connect.ts";
 import type { NodeOptions } from "../connection/find-addresses.ts";
 import { addNodeOptions } from "../connection/options.ts";
+import { SentinelLoginError } from "../connection/redis-link.ts";
+import { reasonText } from "../errors/reason.ts";
 import { statusJson, verdictText } from "../lock-status/describe-status.ts";
 import { followPermits } from "../lock-status/follow-permits.ts";
 import { addPermitWaiters, readHolders } from "../lock-status/read-status.ts";
 import { nonEmpty } from "../supervision/options.ts";
 import { jsonLine } from "../terminal/printable.ts";
+import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 interface WatchOptions extends NodeOptions {
@@ -57,6 +60,10 @@ async function watch(
   terminal: Terminal,
 ): Promise<void> {
   const connection = await connect(options, terminal);
+  // The lines for people name no causes, but this failure lasts until somebody corrects the address.
+  connection.redlock.on("nodeFailed", ({ node, cause }) => {
+    if (cause instanceof SentinelLoginError) say(terminal, `${node} fails: ${reasonText(cause)}`);
+  });
   try {
     await Promise.all(
       [...new Set(resources)].map((resource) => watchOne(connection, resource, options, terminal)),

@@ -1,7 +1,7 @@
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { RedisNode } from "@redlatch/core";
-import { isMoved, isNotSent, isSelectRefused } from "@redlatch/core/internal";
+import { errorText, isMoved, isNotSent, isSelectRefused } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { Cluster, Redis, type RedisOptions } from "ioredis";
 import type { Address } from "./address.ts";
@@ -22,6 +22,22 @@ const CLIENT_OPTIONS = {
   // The check needs the permission for INFO. Without it, ioredis prints a warning each time.
   enableReadyCheck: false,
 } as const;
+
+/** How ioredis reports that a Sentinel, and not the master, has refused the login. */
+const SENTINEL_REFUSES_LOGIN = /All sentinels are unreachable.* Last error: (NOAUTH|WRONGPASS) /;
+
+/** The password before the `@` of an address is only for the master, which the driver's error does not say. */
+export class SentinelLoginError extends Error {
+  readonly code = "NOT_SENT";
+
+  constructor({ message, cause }: Error) {
+    const fact = message.endsWith(".") ? message : `${message}.`;
+    super(
+      `${fact} A Sentinel refuses the login. Put its password in the address as the sentinelPassword parameter, and its user, if it has one, as sentinelUsername`,
+      { cause },
+    );
+  }
+}
 
 /** A connection to a server. If that turns out to be part of a Redis Cluster, the whole Cluster is the node. */
 export class RedisLink implements Link {
@@ -55,6 +71,7 @@ export class RedisLink implements Link {
     const send: RedisNode["send"] = (command, options) =>
       this.#current.send(command, options).catch((error: Error) => {
         if (isNotSent(error) && this.#announcesNoAddress()) throw new NoAddressError();
+        if (SENTINEL_REFUSES_LOGIN.test(errorText(error))) throw new SentinelLoginError(error);
         if (!isMoved(error)) throw error;
         this.#joinCluster();
         return this.#current.send(command, options);
@@ -122,9 +139,10 @@ export class RedisLink implements Link {
     return Object.values(reply as object).includes(mode);
   }
 
-  /** ioredis leaves out a server without an address, so that its slots have no server. */
+  /** ioredis leaves out a server without an address. If any slot has a server, the failure has another cause. */
   #announcesNoAddress(): boolean {
-    return this.#cluster?.slots[0]?.length === 0;
+    const slots = this.#cluster?.slots ?? [];
+    return slots.length > 0 && slots.every((servers) => servers.length === 0);
   }
 
   #reportRefusedDatabase(): void {
