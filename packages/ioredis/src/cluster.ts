@@ -7,7 +7,7 @@ import {
 import type { Command } from "@redlatch/core";
 import { hasNoDatabases, isSelectRefused, markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
-import type { Driver } from "./client.ts";
+import type { Driver, DriverError } from "./client.ts";
 import { passKeepAliveToSubscriber } from "./sockets/keep-alive.ts";
 import { unrefSubscriber } from "./sockets/unref.ts";
 
@@ -37,19 +37,20 @@ export function routeCluster(
 }
 
 /**
- * Warns if a Cluster goes on in database 0 because a server has refused its database. Only the text of the error can
- * tell, because `hidePassword` has removed its command by then.
+ * Warns if a Cluster goes on in database 0 because a server has refused its database.
  *
  * @param name - That of the user's client. A duplicate may have other start-up nodes, and so another name.
  */
 export function watchDatabase(cluster: Driver, name: string): void {
   const database = cluster.options.redisOptions?.db;
   if (!database) return;
-  cluster.on("node error", (error) => {
+  const warnIfRefused = (error: DriverError): void => {
     // If the Cluster has no databases, all its clients lock in database 0.
     if (isSelectRefused(error) && !hasNoDatabases(error))
       warnOfRefusedDatabase(name, database, error);
-  });
+  };
+  // Before 5.11.1, ioredis does not pass these errors on as "node error".
+  cluster.on("+node", (node) => node.on("error", warnIfRefused));
 }
 
 const send = (driver: Driver, command: Command): Promise<unknown> =>

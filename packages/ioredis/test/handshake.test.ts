@@ -124,12 +124,12 @@ it("a refused database causes one warning, although a later connection has other
   client.addMaster("127.0.0.1", 2);
   const refusal = replyError("ERR DB index is out of range");
   const { own } = createNode(client);
-  own.emit("node error", refusal, "127.0.0.1:1");
+  own.addMaster().emit("error", refusal);
   const duplicate = client.duplicate.bind(client);
   client.duplicate = (startupNodes, options) => Object.assign(duplicate(options), { startupNodes });
   own.fail(new Error("Connection is closed."));
   const next = client.duplicates[1]!;
   expect(next.startupNodes).toMatchObject([{ port: 2 }]);
-  next.emit("node error", refusal, "127.0.0.1:2");
+  next.addMaster("127.0.0.1", 2).emit("error", refusal);
   expect(warn.mock.calls).toEqual([[expect.stringContaining("cluster:127.0.0.1:1 cannot select")]]);
 });

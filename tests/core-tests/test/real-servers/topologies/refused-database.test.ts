@@ -7,9 +7,9 @@ import {
   startCluster,
 } from "@redlatch/test-servers";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { closing, drivers } from "../../../../packages/ioredis/test/drivers.ts";
-import { iovalkey } from "../../../../packages/ioredis/test/iovalkey.ts";
-import { collectWarnings } from "./clients.ts";
+import { closing, drivers } from "../../../../../packages/ioredis/test/drivers.ts";
+import { iovalkey } from "../../../../../packages/ioredis/test/iovalkey.ts";
+import { collectWarnings } from "../../adapters/clients.ts";
 
 const USERS = { all: [], "no-select": ["-select"], "only-0": ["db=0"], "only-2": ["db=2"] };
 
