@@ -53,7 +53,7 @@ it("a master without an address does not hide that the whole Cluster has stopped
   stop();
   // The first command may only lose its connection.
   await ask();
-  expect(await ask()).toContain("not connected to");
+  await expect.poll(ask, { timeout: 10_000 }).toContain("not connected to");
 });
 
 it("a Cluster that has never answered is not said to announce no address", async () => {

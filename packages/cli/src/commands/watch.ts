@@ -60,7 +60,7 @@ async function watch(
   terminal: Terminal,
 ): Promise<void> {
   const connection = await connect(options, terminal);
-  // The lines for people name no causes, but this failure lasts until somebody corrects the address.
+  // Without --json, watch prints no causes. It names this one, because it lasts until the address is corrected.
   connection.redlock.on("nodeFailed", ({ node, cause }) => {
     if (cause instanceof SentinelLoginError) say(terminal, `${node} fails: ${reasonText(cause)}`);
   });

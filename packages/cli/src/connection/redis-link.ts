@@ -24,7 +24,8 @@ const CLIENT_OPTIONS = {
 } as const;
 
 /** How ioredis reports that a Sentinel, and not the master, has refused the login. */
-const SENTINEL_REFUSES_LOGIN = /All sentinels are unreachable.* Last error: (NOAUTH|WRONGPASS) /;
+const SENTINEL_REFUSES_LOGIN =
+  /All sentinels are unreachable and retry is disabled\. Last error: (NOAUTH|WRONGPASS) /;
 
 /** The password before the `@` of an address is only for the master, which the driver's error does not say. */
 export class SentinelLoginError extends Error {
