@@ -56,6 +56,8 @@ const COMMITS = {
   "settled-rejections": "5f650573eda4f16f7e8e3e6b8007e064e1c569db",
   /** Version 0.7.11: errors that name the likely or true cause of a failed connection. */
   "named-connection-causes": "3eb15aea8d38f767d93424a4dd3cf3e165648d73",
+  /** Version 0.7.12: a warning if an ioredis Cluster goes on in database 0. */
+  "warned-of-refused-database": "4ab9a2bea506d69fc8166a888797d975f86089cf",
 };
 
 export type Release = keyof typeof COMMITS;
