@@ -81,6 +81,52 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     }
   });
 
+  /** Creates all clients before their nodes, so that the last URL has overwritten the address in `socket`. */
+  const shareSocket = (urls: string[], socket = {}) =>
+    urls.map((url) => createClient({ url, socket })).map((client) => nodeRedisNode(client));
+
+  it("separate servers are accepted and keep their names if their clients share a socket object", () => {
+    const names = ["a:7000", "a:7001", "[::1]:7000", "b"];
+    const nodes = shareSocket(names.map((name) => `redis://user:secret@${name}`));
+    expect(() => new Redlock(nodes)).not.toThrow();
+    expect(nodes.map(({ name }) => name)).toEqual(names);
+  });
+
+  it("two databases of one server are refused if their clients share a socket object", () => {
+    const nodes = shareSocket(["redis://a:7000/1", "redis://b:7000", "redis://a:7000/2"]);
+    expect(() => new Redlock(nodes)).toThrow("two nodes have the same address (a:7000/2)");
+  });
+
+  it.each([
+    ["redis://a:7000/1", { host: "a", port: 7000 }],
+    ["redis://a/1", { host: "a", port: 6379 }],
+    ["redis://localhost:7000/1", { port: 7000 }],
+    ["redis://[::1]:7000/1", { host: "::1", port: 7000 }],
+    ["redis://[0:0:0:0:0:0:0:1]/1", { host: "::1" }],
+  ])("%s and another database at the socket %o are refused", (url, socket) => {
+    const nodes = [createClient({ url }), createClient({ socket, database: 2 })].map((client) =>
+      nodeRedisNode(client),
+    );
+    expect(() => new Redlock(nodes)).toThrow("two nodes have the same address");
+  });
+
+  it.each([
+    ["redis://a:7000", {}, "a:7000"],
+    ["redis://a", {}, "a:7001"],
+    ["redis://a:7000", { path: "/run/redis.sock" }, "/run/redis.sock"],
+    [undefined, { host: "a", port: 7000 }, "b:7001"],
+  ])(
+    "a node has the address of its client's duplicate if the URL is %s and another client overwrites the socket %o",
+    (url, options, address) => {
+      const socket = { ...options };
+      const client = createClient({ ...(url && { url }), socket });
+      createClient({ url: "redis://b:7001", socket });
+      expect(nodeRedisNode(client).address).toBe(`${address} `);
+      const { path, host, port } = client.duplicate({ socket: { ...socket } }).options.socket;
+      expect(path ?? `${host}:${port}`).toBe(address);
+    },
+  );
+
   it("separate servers behind one TLS proxy are accepted if they have names of their own", () => {
     const nodes = ["a", "b"].map((servername) => {
       const client = createClient({ socket: { host: "proxy", tls: true, servername } });
@@ -107,6 +153,18 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     expect(nodeRedisNode(client).timeoutMs).toBeUndefined();
     expect(nodeRedisNode(client).client).toBe(client);
   });
+});
+
+it("a node has the path in its unix: URL as its address, even if its client shares a socket object", () => {
+  const socket = {};
+  const addresses = [
+    "unix:///run/a.sock?db=1",
+    "unix://user:secret@/run/b%20c.sock",
+    "unix:///run/d",
+  ]
+    .map((url) => drivers[0].createClient({ url, socket }))
+    .map((client) => nodeRedisNode(client).address);
+  expect(addresses).toEqual(["/run/a.sock ", "/run/b c.sock ", "/run/d "]);
 });
 
 it("all nodes of a pool have one name, so that a node for each request adds none", () => {
