@@ -21,6 +21,13 @@ export function warnOfOtherDatabase({ name, database }: UserClient): void {
   );
 }
 
+/** node-redis overwrites the `database` option with that of the URL, so nothing shows which of the two causes it was. */
+export function warnOfZeroInUrl({ name }: UserClient): void {
+  warnOnce(
+    `the client of ${name} has database 0 in its URL (/0), but has selected another one with its database option or select(). Its locks stay in database 0 and do not exclude locks in the selected one. Remove the database from the URL, and set it only with the database option. That moves the locks, so stop all processes that use them first`,
+  );
+}
+
 /** Locks go on in database 0, because clients still exclude each other if the Cluster refuses all of them. */
 export function warnOfRefusedDatabase(name: string, database: number, refusal: unknown): void {
   warnOnce(

@@ -1,4 +1,9 @@
-export { isInDatabase, warnOfOtherDatabase, warnOfRefusedDatabase } from "./database.ts";
+export {
+  isInDatabase,
+  warnOfOtherDatabase,
+  warnOfRefusedDatabase,
+  warnOfZeroInUrl,
+} from "./database.ts";
 export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
 export {
   CLOSING_CAUSES,
