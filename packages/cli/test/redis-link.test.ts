@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import { freePort } from "@redlatch/test-servers";
+import { freePort, startCluster } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { parseAddress } from "../src/connection/address.ts";
 import { askNode } from "../src/connection/ask-node.ts";
@@ -58,4 +58,23 @@ it("a master without an address does not hide that the whole Cluster has stopped
 
 it("a Cluster that has never answered is not said to announce no address", async () => {
   expect(await openCluster(await freePort()).ask()).toContain("not connected to");
+});
+
+it.each<[string, (link: RedisLink) => Promise<unknown>]>([
+  ["the reply to HELLO", (link) => link.findShards()],
+  ["a MOVED", (link) => askNode(link.node, ["PTTL", "a"], "a", 5_000)],
+])("a link opens no connection if %s arrives after it was closed", async (_, ask) => {
+  await using cluster = await startCluster(2);
+  const [server] = cluster.servers;
+  const link = new RedisLink(parseAddress(server!.url), undefined);
+  onTestFinished(() => link.close());
+  // Opens both connections. The first master has the key "b", but not "a".
+  await Promise.all([link.isSentinel(), askNode(link.node, ["PTTL", "b"], "b", 5_000)]);
+  const answer = ask(link);
+  link.close();
+  await answer.catch(() => {});
+  expect(link.hasJoinedCluster).toBe(false);
+  await expect
+    .poll(() => server!.command("CLIENT", "LIST"), { timeout: 10_000 })
+    .not.toContain("redlatch-cli");
 });

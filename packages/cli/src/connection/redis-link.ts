@@ -1,7 +1,13 @@
 import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { RedisNode } from "@redlatch/core";
-import { errorText, isMoved, isNotSent, isSelectRefused } from "@redlatch/core/internal";
+import {
+  errorText,
+  isMoved,
+  isNotSent,
+  isSelectRefused,
+  markNotSent,
+} from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { Cluster, Redis, type RedisOptions } from "ioredis";
 import type { Address } from "./address.ts";
@@ -49,6 +55,7 @@ export class RedisLink implements Link {
   readonly #client: Redis;
   #cluster: Cluster | undefined;
   #current: RedisNode;
+  #isClosed = false;
   #selectError: Error | undefined;
   #onRefusedDatabase: ((refusal: Error) => void) | undefined;
 
@@ -128,6 +135,7 @@ export class RedisLink implements Link {
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#client.disconnect();
     this.#cluster?.disconnect();
   }
@@ -154,6 +162,8 @@ export class RedisLink implements Link {
 
   #joinCluster(): Cluster {
     if (this.#cluster) return this.#cluster;
+    // A reply can still arrive after close(), and nobody would close this Cluster.
+    if (this.#isClosed) throw markNotSent(new Error("the connection is closed"));
     const { host, port, seeds } = this.address;
     this.#cluster = new Cluster([{ host, port }, ...seeds], {
       redisOptions: this.#clientOptions(),

@@ -1,5 +1,5 @@
-import { requireProgram, startCluster, startServers } from "@redlatch/test-servers";
-import { expect, it } from "vitest";
+import { replicate, requireProgram, startCluster, startServers } from "@redlatch/test-servers";
+import { expect, it, onTestFinished } from "vitest";
 import { runRedlatch } from "../../../../../packages/cli/test/start-redlatch.ts";
 
 const COMMANDS = ["run job -- true", "status job", "list", "release --force job"];
@@ -50,6 +50,16 @@ it("each command names a database that a Cluster of Valkey lacks", async () => {
   for (const line of ["run --wait 20s job -- true", "doctor"])
     expect((await call(line, nodes)).text.match(/refuses database 1/g), line).toHaveLength(1);
 });
+
+it("each command exits if it is given a replica in a Cluster of Valkey, and a database that it lacks", async () => {
+  const options = { program: requireProgram("valkey") };
+  const clusters = await Promise.all([startCluster(1, options), startCluster(1, options)]);
+  for (const cluster of clusters) onTestFinished(() => cluster.stop());
+  const [master, replica] = clusters.map(({ servers }) => servers[0]!);
+  await replicate(replica, master, [master]);
+  for (const line of COMMANDS)
+    expect((await call(line, `${replica.url}/9`)).text, line).toContain("DB index is out of range");
+}, 120_000);
 
 it("doctor tells a database that a Cluster of Valkey refuses from a command that it forbids", async () => {
   await using cluster = await startValkey(3);
