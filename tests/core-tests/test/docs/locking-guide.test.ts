@@ -53,6 +53,16 @@ it("the example of `using` does not write if it has lost its lock during the rea
   expect(team.members).toEqual([]);
 });
 
+it("`assertHeld` passes after Redis has lost the lock, but for no more than a third of the TTL", async () => {
+  const { clock, node, redlock, sleep } = deploy();
+  const lease = await clock.runUntil(redlock.acquire("job", { ttlMs: 36_000, autoExtend: true }));
+  node.flush();
+  await clock.runUntil(sleep(9_000));
+  expect(() => lease.assertHeld()).not.toThrow();
+  await clock.runUntil(sleep(3_001));
+  expect(() => lease.assertHeld()).toThrow(expect.objectContaining({ code: "LEASE_LOST" }));
+});
+
 it("the example of `tryUsing` builds the report only while its lock is free", async () => {
   type Guide = { report(redlock: Redlock, build: () => Promise<string>): Promise<string> };
   const { report } = await runBlock<Guide>(GUIDE, "report.ts");
