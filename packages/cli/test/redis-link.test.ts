@@ -74,7 +74,5 @@ it.each<[string, (link: RedisLink) => Promise<unknown>]>([
   link.close();
   await answer.catch(() => {});
   expect(link.hasJoinedCluster).toBe(false);
-  await expect
-    .poll(() => server!.command("CLIENT", "LIST"), { timeout: 10_000 })
-    .not.toContain("redlatch-cli");
+  await expect.poll(() => server!.command("CLIENT", "LIST")).not.toContain("redlatch-cli");
 });

@@ -35,7 +35,7 @@ export function watchSelect(client: Client): (user: UserClient, key: string) => 
         if (!isSame) warn(user);
       },
       (error) => {
-        // These two refusals last, so each lock command would cause another check.
+        // In these two cases, the server would also refuse each further check.
         if (!mayBeForbidden(error) && !isInSubscriberMode(error)) mayDiffer = true;
       },
     );

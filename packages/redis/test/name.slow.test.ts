@@ -122,7 +122,8 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
       const client = createClient({ ...(url && { url }), socket });
       createClient({ url: "redis://b:7001", socket });
       expect(nodeRedisNode(client).address).toBe(`${address} `);
-      const { path, host, port } = client.duplicate({ socket: { ...socket } }).options.socket;
+      const duplicate = client.duplicate({ socket: { ...socket } });
+      const { path, host, port } = Object(duplicate.options.socket);
       expect(path ?? `${host}:${port}`).toBe(address);
     },
   );

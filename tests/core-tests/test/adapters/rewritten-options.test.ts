@@ -1,5 +1,5 @@
 import { Redlock } from "@redlatch/core";
-import { nodeRedisNode } from "@redlatch/redis";
+import { type NodeRedisClient, nodeRedisNode } from "@redlatch/redis";
 import {
   PRE_SHARED_KEY,
   type RealServer,
@@ -12,6 +12,12 @@ import { asApp, collectWarnings, startServer } from "./clients.ts";
 
 // node-redis writes the address and the database of a URL into the options that it was given.
 
+interface Client extends NodeRedisClient {
+  destroy(): void;
+  ping(): Promise<unknown>;
+  subscribe(channel: string, listener: () => void): Promise<unknown>;
+}
+
 /** A timeout on a busy machine would add a warning. */
 const PATIENT = { ttlMs: 30_000, nodeTimeoutMs: 10_000 };
 
@@ -19,12 +25,12 @@ const ZERO_IN_URL =
   /in its URL \(\/0\).* locks stay in database 0 .* moves the locks, so stop all processes/;
 
 /** Takes three locks, and keeps them. Returns when the client has the answers to all checks of its database. */
-async function lockThrice(client, { connectsFirst = false, prepare = async () => {} } = {}) {
+async function lockThrice(client: Client, { connectsFirst = false, subscribes = false } = {}) {
   closing(client);
   if (connectsFirst) await client.connect();
   const redlock = new Redlock([nodeRedisNode(client)], PATIENT);
   if (!connectsFirst) await client.connect();
-  await prepare();
+  if (subscribes) await client.subscribe("news", () => {});
   for (const resource of ["a", "b", "c"]) await redlock.acquire(resource);
   await client.ping();
 }
@@ -47,7 +53,7 @@ describe.each(drivers)("$driver", ({ createClient }) => {
         pool.servers.map(({ host, port }) => startForwarder({ host, port }, { tls })),
       );
       for (const forwarder of forwarders) onTestFinished(() => forwarder.stop());
-      const socket = { connectTimeout: 10_000, ...(tls && PRE_SHARED_KEY) };
+      const socket: object = { connectTimeout: 10_000, ...(tls && PRE_SHARED_KEY) };
       const clients = forwarders.map(({ host, port }) =>
         closing(createClient({ url: `${scheme}://${host}:${port}`, socket })),
       );
@@ -55,14 +61,14 @@ describe.each(drivers)("$driver", ({ createClient }) => {
       await Promise.all(clients.map((client) => client.connect()));
       await new Redlock(nodes, PATIENT).acquire("a");
       for (const server of pool.servers)
-        await expect.poll(() => server.command("EXISTS", "lock:a"), { timeout: 10_000 }).toBe(1);
+        await expect.poll(() => server.command("EXISTS", "lock:a")).toBe(1);
     },
   );
 
   it.each([
-    ["the database option", false, (url) => createClient({ url, database: 3 })],
-    ["the database option", true, (url) => createClient({ url, database: 3 })],
-    ["duplicate()", false, (url) => createClient({ url }).duplicate({ database: 3 })],
+    ["the database option", false, (url: string) => createClient({ url, database: 3 })],
+    ["the database option", true, (url: string) => createClient({ url, database: 3 })],
+    ["duplicate()", false, (url: string) => createClient({ url }).duplicate({ database: 3 })],
   ])(
     "/0 in the URL beside %s moves no lock, and warns once (connected first: %s)",
     async (_, connectsFirst, create) => {
@@ -80,6 +86,7 @@ describe.each(drivers)("$driver", ({ createClient }) => {
     const [server, warnings] = [await startServer(), collectWarnings()];
     const client = createClient({ url: `${server.url}/0`, database: 3 });
     await lockThrice(client);
+    expect(warnings).toEqual([expect.stringMatching(ZERO_IN_URL)]);
     await client.select(4);
     await new Redlock([nodeRedisNode(client)], PATIENT).acquire("d");
     await client.ping();
@@ -104,11 +111,11 @@ describe.each(drivers)("$driver", ({ createClient }) => {
       const [server, warnings] = [await startServer(), collectWarnings()];
       await server.command("ACL", "SETUSER", "app", ...rules);
       async function countEvalsWith(path: string): Promise<number> {
-        for (const command of ["FLUSHALL", "SCRIPT FLUSH", "CONFIG RESETSTAT"])
-          await server.command(...command.split(" "));
+        await server.command("FLUSHALL");
+        await server.command("SCRIPT", "FLUSH");
+        await server.command("CONFIG", "RESETSTAT");
         const client = createClient({ url: asApp(server) + path, RESP: 2 });
-        const prepare = async () => subscribes && client.subscribe("news", () => {});
-        await lockThrice(client, { prepare });
+        await lockThrice(client, { subscribes });
         return countEvals(server);
       }
       expect((await countEvalsWith("/0")) - (await countEvalsWith(""))).toBe(1);

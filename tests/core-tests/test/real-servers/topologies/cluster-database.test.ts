@@ -55,11 +55,11 @@ it("each command exits if it is given a replica in a Cluster of Valkey, and a da
   const options = { program: requireProgram("valkey") };
   const clusters = await Promise.all([startCluster(1, options), startCluster(1, options)]);
   for (const cluster of clusters) onTestFinished(() => cluster.stop());
-  const [master, replica] = clusters.map(({ servers }) => servers[0]!);
+  const [master, replica] = [clusters[0].servers[0]!, clusters[1].servers[0]!];
   await replicate(replica, master, [master]);
   for (const line of COMMANDS)
     expect((await call(line, `${replica.url}/9`)).text, line).toContain("DB index is out of range");
-}, 120_000);
+});
 
 it("doctor tells a database that a Cluster of Valkey refuses from a command that it forbids", async () => {
   await using cluster = await startValkey(3);
