@@ -72,6 +72,15 @@ it("a master is found by the second Sentinel if the first is down", async () => 
   );
 });
 
+it("a command exits although its first Sentinel hangs", async () => {
+  await using watched = await startSentinel({ sentinelCount: 2 });
+  const [first, second] = watched.sentinels;
+  first!.hang();
+  const nodes = `redis+sentinel://127.0.0.1:${first!.port}/main?sentinel=127.0.0.1:${second!.port}`;
+  const result = await runRedlatch(nodes, "run", "--wait", "60s", "a", "--", "echo", "ran");
+  expect(result).toMatchObject({ code: 0, stdout: "ran\n" });
+});
+
 it("a unix socket is a node, also with a client's keyPrefix", async () => {
   const path = join(folder, "socket");
   await using pool = await startServers(1, { args: ["--unixsocket", path] });

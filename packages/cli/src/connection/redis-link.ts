@@ -20,6 +20,12 @@ const retryDelayMs = (attempts: number): number => Math.min(attempts * 100, 1_00
 /** The timeout of a node that waits for replicas. It gives them 800 ms, which is enough for another continent. */
 const REPLICATED_TIMEOUT_MS = 2_000;
 
+/**
+ * How long a Sentinel may take to answer, as in the adapter. ioredis does not close the socket of an unanswered question
+ * when its client disconnects, so without a limit a hung Sentinel would keep the process alive.
+ */
+const SENTINEL_TIMEOUT_MS = 5_500;
+
 const CLIENT_OPTIONS = {
   connectionName: "redlatch-cli",
   connectTimeout: FIRST_CONTACT_MS,
@@ -204,6 +210,7 @@ export class RedisLink implements Link {
     return {
       name: target,
       sentinels: [{ host, port }, ...seeds],
+      sentinelCommandTimeout: SENTINEL_TIMEOUT_MS,
       ...(tls && { tls, sentinelTLS: tls, enableTLSForSentinelMode: true }),
     };
   }
