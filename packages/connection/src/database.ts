@@ -21,7 +21,10 @@ export function warnOfOtherDatabase({ name, database }: UserClient): void {
   );
 }
 
-/** node-redis overwrites the `database` option with the URL's, so we cannot tell whether it or `select()` was used. */
+/**
+ * node-redis overwrites the `database` option with the URL's, so we cannot tell whether that option or `select()` chose
+ * the other database.
+ */
 export function warnOfZeroInUrl({ name }: UserClient): void {
   warnOnce(
     `the client of ${name} has database 0 in its URL (/0), but has selected another one with its database option or select(). Its locks stay in database 0 and do not exclude locks in the selected one. Remove the database from the URL, and set it only with the database option. That moves the locks, so stop all processes that use them first`,

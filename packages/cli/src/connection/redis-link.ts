@@ -21,8 +21,8 @@ const retryDelayMs = (attempts: number): number => Math.min(attempts * 100, 1_00
 const REPLICATED_TIMEOUT_MS = 2_000;
 
 /**
- * How long a Sentinel may take to answer, as in the adapter. ioredis does not close the socket of an unanswered question
- * when its client disconnects, so without a limit a hung Sentinel would keep the process alive.
+ * How long a Sentinel may take to answer, as in the adapter. ioredis' `disconnect()` does not close a connection that
+ * still waits for a Sentinel's reply, so without a limit a hung Sentinel would keep the process alive.
  */
 const SENTINEL_TIMEOUT_MS = 5_500;
 
