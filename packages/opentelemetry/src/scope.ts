@@ -1,3 +1,3 @@
 /** The scope of all metrics and spans. `pnpm release:version` writes the version. */
 export const SCOPE = "redlatch";
-export const VERSION = "0.7.12";
+export const VERSION = "0.7.13";
