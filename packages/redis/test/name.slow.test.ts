@@ -128,6 +128,11 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     },
   );
 
+  it.each([null, false, ""])("a client whose url is %j has the address of its socket", (url) => {
+    const client = createClient({ url: url as never, socket: { host: "a", port: 7000 } });
+    expect(nodeRedisNode(client)).toMatchObject({ name: "a:7000", address: "a:7000 " });
+  });
+
   it("separate servers behind one TLS proxy are accepted if they have names of their own", () => {
     const nodes = ["a", "b"].map((servername) => {
       const client = createClient({ socket: { host: "proxy", tls: true, servername } });
@@ -166,6 +171,11 @@ it("a node has the path in its unix: URL as its address, even if its client shar
     .map((url) => drivers[0].createClient({ url, socket }))
     .map((client) => nodeRedisNode(client).address);
   expect(addresses).toEqual(["/run/a.sock ", "/run/b c.sock ", "/run/d "]);
+});
+
+it("a client of node-redis 5 can have a URL object as its url", () => {
+  const client = drivers[1].createClient({ url: new URL("redis://a:7000/0") as never });
+  expect(nodeRedisNode(client)).toMatchObject({ name: "a:7000", address: "a:7000 " });
 });
 
 it("all nodes of a pool have one name, so that a node for each request adds none", () => {
