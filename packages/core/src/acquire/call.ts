@@ -1,11 +1,11 @@
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { decideVerdict } from "../base/tally.ts";
+import type { Place } from "../line/place.ts";
+import type { Turn } from "../queue/turn.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
 import { longestBackoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
-import type { Place } from "../waiting/place.ts";
-import type { Turn } from "../waiting/turn.ts";
 import type { Engine } from "./engine.ts";
 import { type FailedAttempt, isConclusive, isOutage } from "./failed-attempt.ts";
 import { createRefusal, throwIfUnsupported } from "./refusal.ts";

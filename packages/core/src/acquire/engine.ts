@@ -1,18 +1,18 @@
 import { RedlockClosedError } from "../base/errors.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import type { LeaseHost } from "../lease/lease-state.ts";
+import { Lines } from "../line/lines.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { NodeListCheck } from "../nodes/node-list.ts";
+import { LocalQueue } from "../queue/local-queue.ts";
+import type { TurnHost } from "../queue/turn.ts";
 import { FencingTokenSource } from "../quorum/fencing-token.ts";
 import { atMost } from "../runtime/clock.ts";
 import { LinkedList } from "../runtime/linked-list.ts";
 import { SharedTimer } from "../runtime/shared-timer.ts";
 import { WaitGroup } from "../runtime/wait-group.ts";
 import type { ActiveWaits } from "../waiting/cancellable-wait.ts";
-import { Lines } from "../waiting/lines.ts";
-import { LocalQueue } from "../waiting/local-queue.ts";
 import { Subscriptions } from "../waiting/subscriptions.ts";
-import type { TurnHost } from "../waiting/turn.ts";
 
 /** The state that all calls of one Redlock share. */
 export interface Engine extends LeaseHost, TurnHost {

@@ -1,5 +1,4 @@
 import type { LineStatus } from "../base/vote.ts";
-import type { WrapCommand } from "../quorum/primitive.ts";
 import {
   FREE_MS,
   LATER_SUBSCRIBER_VISIT_MS,
@@ -7,10 +6,11 @@ import {
   SHORT_PAUSE_MS,
   SUBSCRIBER_VISIT_MS,
   USUAL_RETRY_DELAY_MS,
-} from "../waiting/constants.ts";
-import { isNextInLine, nextTicket, readLineStatuses } from "../waiting/lines.ts";
-import type { Place } from "../waiting/place.ts";
-import type { Turn } from "../waiting/turn.ts";
+} from "../line/constants.ts";
+import { isNextInLine, nextTicket, readLineStatuses } from "../line/lines.ts";
+import type { Place } from "../line/place.ts";
+import type { Turn } from "../queue/turn.ts";
+import type { WrapCommand } from "../quorum/primitive.ts";
 import { Call } from "./call.ts";
 import type { Engine } from "./engine.ts";
 import { type FailedAttempt, isBlockedByQuarantine } from "./failed-attempt.ts";

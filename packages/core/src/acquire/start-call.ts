@@ -1,7 +1,7 @@
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
+import { Place } from "../line/place.ts";
+import { Turn } from "../queue/turn.ts";
 import type { Primitive } from "../quorum/primitive.ts";
-import { Place } from "../waiting/place.ts";
-import { Turn } from "../waiting/turn.ts";
 import { BackoffCall } from "./backoff-call.ts";
 import type { Call } from "./call.ts";
 import type { Engine } from "./engine.ts";

@@ -1,7 +1,7 @@
 import type { RedlockEvents } from "../base/events.ts";
 import type { Holder } from "../base/tally.ts";
+import type { Turn } from "../queue/turn.ts";
 import type { CancellableWait } from "../waiting/cancellable-wait.ts";
-import type { Turn } from "../waiting/turn.ts";
 
 /** How a call waits. */
 export interface WaitPolicy {

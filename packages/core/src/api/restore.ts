@@ -8,10 +8,10 @@ import { keyValue, type Vote } from "../base/vote.ts";
 import type { LeaseHandle } from "../lease/lease.ts";
 import { LeaseState } from "../lease/lease-state.ts";
 import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
+import { Turn } from "../queue/turn.ts";
 import { Claim } from "../quorum/claim.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
-import { Turn } from "../waiting/turn.ts";
 
 /** Checks a handle, which has come from another process. */
 export function checkHandle(handle: LeaseHandle): void {

@@ -6,8 +6,8 @@ import type { Settings } from "../base/settings.ts";
 import { findHolder, isComplete, quorumSize, type Tally } from "../base/tally.ts";
 import { readDenial, type Vote } from "../base/vote.ts";
 import { ELECTION_READ_LEADER, ELECTION_WRITE_RECORD } from "../lua/scripts.generated.ts";
+import type { HeldLock } from "../queue/held-lock.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
-import type { HeldLock } from "../waiting/held-lock.ts";
 import type { Leader } from "./election-types.ts";
 
 export const recordKeys = (node: RedisNode, key: string): readonly string[] => [

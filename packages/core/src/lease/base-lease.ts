@@ -3,9 +3,9 @@ import type { Settings } from "../base/settings.ts";
 import { laterDeadline, remainingMs } from "../base/validity.ts";
 import { receivedVotes, type Vote, type VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
+import type { HeldLock, LeaseStatus } from "../queue/held-lock.ts";
 import { setCallerStack } from "../runtime/caller-stack.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
-import type { HeldLock, LeaseStatus } from "../waiting/held-lock.ts";
 import { type ExtendedLease, Extender } from "./extender.ts";
 import { type Loss, LossNotice } from "./loss-notice.ts";
 

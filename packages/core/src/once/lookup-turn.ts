@@ -3,11 +3,11 @@ import type { Engine } from "../acquire/engine.ts";
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
 import { LeaseState } from "../lease/lease-state.ts";
+import type { EndedLease } from "../queue/streak.ts";
+import { Turn } from "../queue/turn.ts";
 import type { Primitive } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
 import type { CancellableWait } from "../waiting/cancellable-wait.ts";
-import type { EndedLease } from "../waiting/streak.ts";
-import { Turn } from "../waiting/turn.ts";
 import type { SlowCommandTimer } from "./slow-command-timer.ts";
 
 const isAnswered = (result: AttemptResult): boolean =>

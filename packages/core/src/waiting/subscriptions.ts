@@ -1,7 +1,12 @@
 import { isCommandForbidden } from "../base/error-kinds.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
-import { LINGER_MS, UNHEARD_RELEASES } from "./constants.ts";
+
+/** How long a subscription outlives its last listener. Under contention the next one comes soon. */
+const LINGER_MS = 1_000;
+
+/** It ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
+const UNHEARD_RELEASES = 4;
 
 /** The subscriptions to one channel. */
 interface Subscription {

@@ -1,4 +1,4 @@
-/* The times and limits of waiting. Times are in milliseconds. Those of the nodes are in `lua/include/line.lua`. */
+/* The times of a waiter in the line, in milliseconds. Those of the nodes are in `lua/include/line.lua`. */
 
 export { FREE_MS, LONGEST_VISIT_MS } from "../lua/scripts.generated.ts";
 
@@ -16,9 +16,3 @@ export const SHORT_PAUSE_MS = 50;
 
 /** The `retryDelayMs` for which the nodes calculate their delays. */
 export const USUAL_RETRY_DELAY_MS = 100;
-
-/** How long a subscription outlives its last listener. Under contention the next one comes soon. */
-export const LINGER_MS = 1_000;
-
-/** It ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
-export const UNHEARD_RELEASES = 4;

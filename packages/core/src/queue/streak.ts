@@ -1,8 +1,8 @@
 import type { Settings } from "../base/settings.ts";
 import { remainingMs } from "../base/validity.ts";
+import type { Place } from "../line/place.ts";
 import type { Instant } from "../runtime/clock.ts";
 import type { HeldLock } from "./held-lock.ts";
-import type { Place } from "./place.ts";
 
 /*
  * For a short time after a process has got a lock, its tasks follow each other without standing in the line, and reuse
