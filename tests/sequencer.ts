@@ -34,7 +34,7 @@ const BUSY = [
   "tests/core-tests/test/memory/waiting/line.slow.test.ts",
   "tests/core-tests/test/memory/nodes/outage-recovery.slow.test.ts",
   "tests/core-tests/test/memory/quorum/repair-after-restarts.slow.test.ts",
-  "tests/core-tests/test/memory/primitives/permit-fairness.slow.test.ts",
+  "tests/core-tests/test/memory/semaphore/permit-fairness.slow.test.ts",
   "tests/core-tests/test/simulation/shared-locks.test.ts",
   "tests/core-tests/test/simulation/once.test.ts",
   "tests/core-tests/test/simulation/counter-search.test.ts",

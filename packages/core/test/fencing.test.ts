@@ -3,15 +3,15 @@ import { lineKey } from "../src/base/key-names.ts";
 import { resolveOptions } from "../src/base/settings.ts";
 import type { Vote } from "../src/base/vote.ts";
 import { recordKeys } from "../src/election/leader-record.ts";
-import { Limit } from "../src/primitives/permit/limit.ts";
-import { createPermit, permitResource } from "../src/primitives/permit/permit.ts";
-import { readerKeys, waitingKey } from "../src/primitives/reader/reader.ts";
 import {
   buildWithFences,
   FencingTokenSource,
   isStoredByQuorum,
   nextTokenAbove,
 } from "../src/quorum/fencing-token.ts";
+import { readerKeys, waitingKey } from "../src/read-write-lock/reader.ts";
+import { Limit } from "../src/semaphore/limit.ts";
+import { createPermit, permitResource } from "../src/semaphore/permit.ts";
 import { fenceKey } from "./scripts.ts";
 
 const node = { name: "redis-a", send: async () => 1 };

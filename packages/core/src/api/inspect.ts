@@ -3,7 +3,7 @@ import type { Settings } from "../base/settings.ts";
 import { findHolder, type Holder, quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
 import { readLineStatuses } from "../line/lines.ts";
-import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
+import { MutexPrimitive } from "../mutex/mutex.ts";
 import { examineAll } from "../quorum/restart-guard.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";

@@ -7,7 +7,7 @@ import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
 import { keyValue, type Vote } from "../base/vote.ts";
 import type { LeaseHandle } from "../lease/lease.ts";
 import { LeaseState } from "../lease/lease-state.ts";
-import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
+import { MutexPrimitive } from "../mutex/mutex.ts";
 import { Turn } from "../queue/turn.ts";
 import { Claim } from "../quorum/claim.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";

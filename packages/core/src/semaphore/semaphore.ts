@@ -1,14 +1,14 @@
+import { forceRelease } from "../api/force-release.ts";
+import { type Inspection, inspect } from "../api/inspect.ts";
+import { type LockDefaults, type LockKind, NamedLock } from "../api/named-lock.ts";
+import type { Redlock } from "../api/redlock.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { MOST_PERMITS } from "../base/key-names.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { checkOption, isAllowed, type Rule } from "../base/validate.ts";
-import { Limit } from "../primitives/permit/limit.ts";
-import { createPermit, permitResource } from "../primitives/permit/permit.ts";
-import { acquirePermits } from "../primitives/permit/permit-turn.ts";
-import { forceRelease } from "./force-release.ts";
-import { type Inspection, inspect } from "./inspect.ts";
-import { type LockDefaults, type LockKind, NamedLock } from "./named-lock.ts";
-import type { Redlock } from "./redlock.ts";
+import { Limit } from "./limit.ts";
+import { createPermit, permitResource } from "./permit.ts";
+import { acquirePermits } from "./permit-turn.ts";
 
 const PERMITS: Rule = [
   "number",

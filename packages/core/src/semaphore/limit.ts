@@ -1,6 +1,6 @@
-import { permitBase, permitLine } from "../../base/key-names.ts";
-import type { LocalQueue } from "../../queue/local-queue.ts";
-import type { QueueEntry } from "../../queue/queue-entry.ts";
+import { permitBase, permitLine } from "../base/key-names.ts";
+import type { LocalQueue } from "../queue/local-queue.ts";
+import type { QueueEntry } from "../queue/queue-entry.ts";
 import type { CurrentLimit } from "./permit.ts";
 
 /** Ends what a call has begun under the limit that is about to change. */

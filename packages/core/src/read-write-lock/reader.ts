@@ -1,15 +1,15 @@
-import { READERS_PREFIX, siblingKey, WAITING_PREFIX } from "../../base/key-names.ts";
-import type { RedisNode } from "../../base/redis-node.ts";
-import type { Settings } from "../../base/settings.ts";
+import { READERS_PREFIX, siblingKey, WAITING_PREFIX } from "../base/key-names.ts";
+import type { RedisNode } from "../base/redis-node.ts";
+import type { Settings } from "../base/settings.ts";
 import {
   READER_ACQUIRE,
   READER_EXTEND,
   READER_READ,
   READER_RELEASE,
   READER_REPAIR,
-} from "../../lua/scripts.generated.ts";
-import type { Script } from "../../nodes/script.ts";
-import type { BuildCommand, Primitive } from "../../quorum/primitive.ts";
+} from "../lua/scripts.generated.ts";
+import type { Script } from "../nodes/script.ts";
+import type { BuildCommand, Primitive } from "../quorum/primitive.ts";
 
 /** The key of a lock, and that of its readers. */
 export const readerKeys = (node: RedisNode, key: string): readonly string[] => [

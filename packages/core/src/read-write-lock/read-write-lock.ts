@@ -1,14 +1,14 @@
 import { acquire } from "../acquire/acquire.ts";
+import { type LockDefaults, type LockKind, NamedLock } from "../api/named-lock.ts";
+import type { Redlock } from "../api/redlock.ts";
 import { isRedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { normalizeResources } from "../base/validate.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
-import { MutexPrimitive } from "../primitives/mutex/mutex.ts";
-import { createReader } from "../primitives/reader/reader.ts";
-import { WriterAnnouncement } from "../primitives/reader/writer-announcement.ts";
+import { MutexPrimitive } from "../mutex/mutex.ts";
 import { inspectReaders, type ReadWriteInspection } from "./inspect-readers.ts";
-import { type LockDefaults, type LockKind, NamedLock } from "./named-lock.ts";
-import type { Redlock } from "./redlock.ts";
+import { createReader } from "./reader.ts";
+import { WriterAnnouncement } from "./writer-announcement.ts";
 
 /**
  * Lets many readers work at the same time, or one writer alone.

@@ -1,13 +1,13 @@
-import { isCrossSlot } from "../../base/error-kinds.ts";
-import { permitBase, permitLine, permitName } from "../../base/key-names.ts";
-import type { RedisNode } from "../../base/redis-node.ts";
-import type { Settings } from "../../base/settings.ts";
-import { addToDenial, type GrantedVote, parseVote, type Vote } from "../../base/vote.ts";
-import { PERMIT_ACQUIRE, PERMIT_RELEASE } from "../../lua/scripts.generated.ts";
-import type { ScriptCommand } from "../../nodes/script.ts";
-import { buildWithProposal } from "../../quorum/fencing-token.ts";
-import type { Contents, Primitive, Retry } from "../../quorum/primitive.ts";
+import { isCrossSlot } from "../base/error-kinds.ts";
+import { permitBase, permitLine, permitName } from "../base/key-names.ts";
+import type { RedisNode } from "../base/redis-node.ts";
+import type { Settings } from "../base/settings.ts";
+import { addToDenial, type GrantedVote, parseVote, type Vote } from "../base/vote.ts";
+import { PERMIT_ACQUIRE, PERMIT_RELEASE } from "../lua/scripts.generated.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
+import type { ScriptCommand } from "../nodes/script.ts";
+import { buildWithProposal } from "../quorum/fencing-token.ts";
+import type { Contents, Primitive, Retry } from "../quorum/primitive.ts";
 import { drawSample, listAll, postponeTaken } from "./permit-order.ts";
 
 /** The resource of one permit. */

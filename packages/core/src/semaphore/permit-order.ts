@@ -1,4 +1,4 @@
-import type { Random } from "../../runtime/random.ts";
+import type { Random } from "../runtime/random.ts";
 
 /* Which permits an attempt asks for, and in which order. A node grants the first ones that are free. */
 

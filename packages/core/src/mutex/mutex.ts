@@ -1,15 +1,15 @@
-import type { RedisNode } from "../../base/redis-node.ts";
-import type { Settings } from "../../base/settings.ts";
+import type { RedisNode } from "../base/redis-node.ts";
+import type { Settings } from "../base/settings.ts";
 import {
   MUTEX_ACQUIRE,
   MUTEX_EXTEND,
   MUTEX_READ,
   MUTEX_RELEASE,
   MUTEX_REPAIR,
-} from "../../lua/scripts.generated.ts";
-import type { ScriptCommand } from "../../nodes/script.ts";
-import { buildWithFences, buildWithProposal } from "../../quorum/fencing-token.ts";
-import type { Contents, Primitive } from "../../quorum/primitive.ts";
+} from "../lua/scripts.generated.ts";
+import type { ScriptCommand } from "../nodes/script.ts";
+import { buildWithFences, buildWithProposal } from "../quorum/fencing-token.ts";
+import type { Contents, Primitive } from "../quorum/primitive.ts";
 
 /** A lock with one holder, on one or several resources. Each has a key that contains the holder's value. */
 export class MutexPrimitive implements Primitive {

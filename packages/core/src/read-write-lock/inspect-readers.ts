@@ -1,12 +1,12 @@
 import type { Engine } from "../acquire/engine.ts";
+import { type Inspection, inspect } from "../api/inspect.ts";
 import type { Settings } from "../base/settings.ts";
 import { type Holder, quorumSize } from "../base/tally.ts";
 import { parseVote } from "../base/vote.ts";
 import { READER_LIST } from "../lua/scripts.generated.ts";
-import { readerKeys } from "../primitives/reader/reader.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";
-import { type Inspection, inspect } from "./inspect.ts";
+import { readerKeys } from "./reader.ts";
 
 /** A reader that holds a lock. */
 export type Reader = Pick<Holder, "token" | "owner" | "remainingMs">;

@@ -1,11 +1,11 @@
-import type { HolderDelay } from "../../acquire/wait-policy.ts";
-import { roundTimeoutMs, type Settings } from "../../base/settings.ts";
-import { READER_ANNOUNCE_WRITER, SHARED } from "../../lua/scripts.generated.ts";
-import type { NodeGroup } from "../../nodes/node-group.ts";
-import { requestVote } from "../../nodes/run-script.ts";
-import { publishOptions } from "../../nodes/script.ts";
-import type { Round } from "../../quorum/round.ts";
-import { sendRound } from "../../quorum/send-round.ts";
+import type { HolderDelay } from "../acquire/wait-policy.ts";
+import { roundTimeoutMs, type Settings } from "../base/settings.ts";
+import { READER_ANNOUNCE_WRITER, SHARED } from "../lua/scripts.generated.ts";
+import type { NodeGroup } from "../nodes/node-group.ts";
+import { requestVote } from "../nodes/run-script.ts";
+import { publishOptions } from "../nodes/script.ts";
+import type { Round } from "../quorum/round.ts";
+import { sendRound } from "../quorum/send-round.ts";
 import { waitingKey } from "./reader.ts";
 
 /** Keeps readers out that ignore the line, while a writer waits for those inside: `tryAcquire`, and older versions. */
