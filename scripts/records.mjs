@@ -5,7 +5,6 @@ import { root } from "./repository.mjs";
 // `pnpm records` renews the files with which the tests compare the code.
 
 const RECORDS = {
-  "shared members": ["shared-members"],
   "API report": ["api-report"],
   workloads: ["workloads", "--write"],
   "table of costs": ["costs", "--write"],

@@ -41,7 +41,7 @@ export const PACKAGING: string[] = toGlobs([
   "tests/install/test/packaging/",
   // The slow tests of the repository's own tools.
   "tests/install/test/choosing-tests",
-  "tests/core-tests/test/{mutations/mutations,shared-members,simulation/runner}",
+  "tests/core-tests/test/{mutations/mutations,simulation/runner}",
   "benchmarks/test/scenarios",
 ]);
 

@@ -58,6 +58,8 @@ const COMMITS = {
   "named-connection-causes": "3eb15aea8d38f767d93424a4dd3cf3e165648d73",
   /** Version 0.7.12: a warning if an ioredis Cluster goes on in database 0. */
   "warned-of-refused-database": "4ab9a2bea506d69fc8166a888797d975f86089cf",
+  /** Version 0.7.13. */
+  "0.7.13": "38c8037970d4c3697f4a51613c0842bc7d6df645",
 };
 
 export type Release = keyof typeof COMMITS;
