@@ -57,14 +57,14 @@ importers:
         specifier: ^1.41.0
         version: 1.41.1
       redlatch:
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../..
     devDependencies:
       '@cloudflare/workers-types':
         specifier: 4.20260426.1
         version: 4.20260426.1
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       esbuild:
         specifier: 0.27.7
@@ -79,17 +79,17 @@ importers:
   apps/deno-http:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/redis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redis
       redis:
         specifier: ^6.4.0
         version: 6.4.0(@opentelemetry/api@1.9.1)
     devDependencies:
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       deno:
         specifier: 2.9.6
@@ -104,40 +104,40 @@ importers:
         specifier: ^6.2.0
         version: 6.2.0
       redlatch:
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../..
     devDependencies:
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
 
   apps/paused-process:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/ioredis
       ioredis:
         specifier: ^6.2.0
         version: 6.2.0
     devDependencies:
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
 
   apps/playground:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/testing
     devDependencies:
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       playwright-core:
         specifier: 1.66.1
@@ -149,10 +149,10 @@ importers:
   apps/site:
     devDependencies:
       '@redlatch/app-playground':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../playground
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       playwright-core:
         specifier: 1.66.1
@@ -170,25 +170,25 @@ importers:
   benchmarks:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/core
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/ioredis
       '@redlatch/redis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/redis
       '@redlatch/redis-semaphore':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/redis-semaphore
       '@redlatch/redlock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/redlock
       '@redlatch/redlock-4':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../packages/redlock-4
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../tests/test-servers
       '@sesamecare-oss/redlock':
         specifier: 1.4.0
@@ -221,11 +221,11 @@ importers:
   packages/bun:
     dependencies:
       '@redlatch/driver':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../driver
     devDependencies:
       '@redlatch/connection':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../connection
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -234,13 +234,13 @@ importers:
   packages/cli:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ioredis
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../testing
       cli-table3:
         specifier: ^0.6.5
@@ -259,16 +259,16 @@ importers:
         version: 1.1.1
     devDependencies:
       '@redlatch/connection':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../connection
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
 
   packages/connection:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
 
   packages/core:
@@ -283,11 +283,11 @@ importers:
   packages/driver:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@redlatch/connection':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../connection
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -296,11 +296,11 @@ importers:
   packages/drop-in:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       ioredis:
         specifier: ^6.2.0
@@ -309,14 +309,14 @@ importers:
   packages/ioredis:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@redlatch/connection':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../connection
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -334,7 +334,7 @@ importers:
   packages/nestjs:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@nestjs/common':
@@ -359,7 +359,7 @@ importers:
   packages/opentelemetry:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@opentelemetry/api':
@@ -381,13 +381,13 @@ importers:
         specifier: 2.12.1
         version: 2.12.1(@opentelemetry/api@1.9.1)
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../ioredis
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../testing
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -399,14 +399,14 @@ importers:
   packages/redis:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@redlatch/connection':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../connection
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -421,13 +421,13 @@ importers:
   packages/redis-semaphore:
     devDependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@redlatch/drop-in':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../drop-in
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -448,13 +448,13 @@ importers:
   packages/redlock:
     devDependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@redlatch/drop-in':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../drop-in
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -482,13 +482,13 @@ importers:
         version: 3.7.2
     devDependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       '@redlatch/drop-in':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../drop-in
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -509,17 +509,17 @@ importers:
   packages/reentrant:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../testing
 
   packages/testing:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
       luaparse:
         specifier: ^0.3.1
@@ -532,14 +532,14 @@ importers:
   packages/upstash:
     dependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../core
     devDependencies:
       '@redlatch/connection':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../connection
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../tests/test-servers
       '@size-limit/preset-small-lib':
         specifier: 12.1.0
@@ -623,37 +623,37 @@ importers:
         specifier: 2.12.1
         version: 2.12.1(@opentelemetry/api@1.9.1)
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/driver':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/driver
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/ioredis
       '@redlatch/redis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redis
       '@redlatch/redis-semaphore':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redis-semaphore
       '@redlatch/redlock':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redlock
       '@redlatch/redlock-4':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redlock-4
       '@redlatch/reentrant':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/reentrant
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../test-servers
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/testing
       '@redlatch/upstash':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/upstash
       '@types/aws-lambda':
         specifier: ^8.10.164
@@ -728,10 +728,10 @@ importers:
   tests/install:
     devDependencies:
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../test-servers
       '@yarnpkg/cli-dist':
         specifier: 4.19.0
@@ -767,22 +767,22 @@ importers:
         specifier: ^11.2.0
         version: 11.2.14(@nestjs/common@11.2.10(reflect-metadata@0.2.2)(rxjs@7.8.2))(@nestjs/core@11.2.10)(@nestjs/microservices@11.2.12)(@nestjs/platform-express@11.2.14)
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/ioredis
       '@redlatch/nestjs':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/nestjs
       '@redlatch/redis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redis
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../test-servers
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/testing
       ioredis:
         specifier: ^6.2.0
@@ -803,31 +803,31 @@ importers:
         specifier: 1.9.1
         version: 1.9.1
       '@redlatch/bun':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/bun
       '@redlatch/core':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/core
       '@redlatch/driver':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/driver
       '@redlatch/ioredis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/ioredis
       '@redlatch/redis':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/redis
       '@redlatch/reentrant':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/reentrant
       '@redlatch/test-servers':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../test-servers
       '@redlatch/testing':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/testing
       '@redlatch/upstash':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../../packages/upstash
       '@types/bun':
         specifier: 1.4.4
