@@ -10,9 +10,11 @@ import {
   trace,
 } from "@opentelemetry/api";
 import type { RedlockEvents } from "@redlatch/core";
+import { VERSION } from "@redlatch/core/internal";
 import { Ongoing } from "./ongoing.ts";
 
-import { SCOPE, VERSION } from "./scope.ts";
+/** The scope of all metrics and spans. */
+const SCOPE = "redlatch";
 
 const REFUSALS = {
   RESOURCE_HELD: "held",

@@ -3,7 +3,7 @@ import type { Scope } from "./scope.ts";
 import { anySignal } from "./signals.ts";
 
 /** How a nested call waits for its siblings. */
-export interface WaitOptions {
+interface WaitOptions {
   readonly clock: Clock;
   readonly waitMs: number;
   readonly signal?: AbortSignal | undefined;

@@ -7,8 +7,9 @@ import {
   type UsingOptions,
   type Work,
 } from "@redlatch/core";
+import { getRedlockState, type RedlockState } from "@redlatch/core/internal";
 import { type Context, findHold, inherit } from "./context.ts";
-import { Hold, type WaitOptions } from "./hold.ts";
+import { Hold } from "./hold.ts";
 import {
   assertAllHeld,
   noteThrown,
@@ -29,21 +30,14 @@ export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
 type Resources = string | readonly string[];
 type Arguments = [Work<unknown>, UsingOptions?] | [UsingOptions, Work<unknown>];
 
-/** The core has these methods for its own packages, and does not publish their types. */
-interface Internals {
-  /** Returns the same object through every Proxy. Older versions of the core do not have it. */
-  "~state"?(): object;
-  "~resolve"(options: UsingOptions): WaitOptions & UsingOptions;
-}
-
-/** Keeps the nested calls of a Redlock, for all copies of this package. */
-interface Host {
-  "~reentrant"?: Reentrant;
+/** The Redlock keeps its nested calls, so that all copies of this package and every Proxy find the same ones. */
+interface Host extends RedlockState {
+  reentrant?: Reentrant;
 }
 
 /** A call, with its resources divided into those that its caller holds and the others. */
 interface Call {
-  readonly redlock: Redlock & Internals;
+  readonly redlock: Redlock;
   readonly held: ReadonlyMap<string, Hold>;
   readonly others: readonly string[];
   readonly options: UsingOptions;
@@ -73,17 +67,14 @@ const NO_HOLDS: Context = new Map();
 export function reentrant<Fencing extends boolean>(
   redlock: Redlock<Fencing>,
 ): ReentrantRedlock<Fencing> {
-  if (typeof Object(redlock)["~open"] !== "function")
-    throw new TypeError(`reentrant takes a Redlock, got ${typeof redlock}`);
-  const core = redlock as Redlock<Fencing> & Internals;
-  const host = (core["~state"]?.() ?? core) as Host;
-  const instance = host["~reentrant"] ?? new Reentrant();
-  host["~reentrant"] = instance;
+  const host: Host = getRedlockState(redlock);
+  host.reentrant ??= new Reentrant();
+  const instance = host.reentrant;
   return {
     using: async (resource: Resources, ...args: Arguments) =>
-      ((await instance.call(core, resource, args, false)) as { value: unknown }).value,
+      ((await instance.call(redlock, resource, args, false)) as { value: unknown }).value,
     tryUsing: (resource: Resources, ...args: Arguments) =>
-      instance.call(core, resource, args, true),
+      instance.call(redlock, resource, args, true),
   } as ReentrantRedlock<Fencing>;
 }
 
@@ -91,7 +82,7 @@ class Reentrant {
   readonly #contexts = new AsyncLocalStorage<Context>();
 
   async call(
-    redlock: Redlock & Internals,
+    redlock: Redlock,
     resource: Resources,
     [first, second]: Arguments,
     isTry: boolean,
@@ -116,7 +107,7 @@ class Reentrant {
   /** Runs the call when its siblings have finished with the resources that the caller holds. */
   async #nest(call: Call): Promise<TryUsingResult<unknown>> {
     const { redlock, held, others, options, isTry } = call;
-    const { clock, waitMs, signal, onLost } = redlock["~resolve"](options);
+    const { clock, waitMs, signal, onLost } = getRedlockState(redlock).resolve(options);
     const leases = getLeases(held);
     const [firstLease] = leases as [Lease];
     throwIfAborted(signal);

@@ -53,6 +53,20 @@ it("a release gives all packages and npm's lockfile the same new version", () =>
   }
 });
 
+it("a release writes the new version into the core, which refuses a Redlock of any other", () => {
+  const { version: next } = readJson(copy, "package.json");
+  expect(readText(copy, "packages/core/src/base/version.ts")).toContain(`VERSION = "${next}"`);
+});
+
+it.each(published)("%s depends on exactly its own version of our other packages", (folder) => {
+  const { dependencies, peerDependencies } = readJson(copy, folder, "package.json");
+  const looseRanges = Object.entries({ ...dependencies, ...peerDependencies }).filter(
+    // When pnpm packs a package, it replaces this range with the exact version.
+    ([name, range]) => name.startsWith("@redlatch/") && range !== "workspace:*",
+  );
+  expect(looseRanges).toEqual([]);
+});
+
 it("a release lists its changes and then their upgrade steps, and leaves older versions as they are", () => {
   const [title, newest, ...older] = readText(copy, "CHANGELOG.md").split(/^(?=## )/m);
   expect(newest).toBe(`## ${readJson(copy, "package.json").version}

@@ -1,7 +1,7 @@
 import type { Engine } from "../acquire/engine.ts";
 import { describeRefusal } from "../acquire/refusal.ts";
-import { checkRedlock } from "../api/calls.ts";
 import type { Redlock } from "../api/redlock.ts";
+import { getRedlockState } from "../api/redlock-state.ts";
 import type { RedlockEvents } from "../base/events.ts";
 import type { UsingOptions } from "../base/options.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
@@ -27,9 +27,9 @@ export function openCall(
   key: string,
   options: UsingOptions,
 ): OnceCall {
-  checkRedlock(redlock);
+  const state = getRedlockState(redlock);
   checkOption("key", key, NAME);
-  const opened = redlock["~open"]({ ...options, fencing: true, minHoldMs: 0 }, true);
+  const opened = state.open({ ...options, fencing: true, minHoldMs: 0 }, state.usingSettings);
   const { engine } = opened;
   // A value can be stored although its lease was lost, so a loss is no reason to throw.
   const settings: Settings =

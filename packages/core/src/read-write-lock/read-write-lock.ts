@@ -1,6 +1,7 @@
 import { acquire } from "../acquire/acquire.ts";
 import { type LockDefaults, type LockKind, NamedLock } from "../api/named-lock.ts";
 import type { Redlock } from "../api/redlock.ts";
+import { getRedlockState } from "../api/redlock-state.ts";
 import { isRedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { normalizeResources } from "../base/validate.ts";
@@ -51,7 +52,7 @@ export class ReadWriteLock<Fencing extends boolean = boolean> {
 
   /** Asks every node who reads or writes, and for how long. Changes nothing, and does not reject if nodes fail. */
   async inspect(): Promise<ReadWriteInspection> {
-    const { engine, settings } = this.#redlock["~open"]();
+    const { engine, settings } = getRedlockState(this.#redlock).open();
     return inspectReaders(engine, settings, this.name);
   }
 

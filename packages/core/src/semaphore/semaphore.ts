@@ -2,6 +2,7 @@ import { forceRelease } from "../api/force-release.ts";
 import { type Inspection, inspect } from "../api/inspect.ts";
 import { type LockDefaults, type LockKind, NamedLock } from "../api/named-lock.ts";
 import type { Redlock } from "../api/redlock.ts";
+import { getRedlockState } from "../api/redlock-state.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { MOST_PERMITS } from "../base/key-names.ts";
 import type { UsingOptions } from "../base/options.ts";
@@ -127,7 +128,7 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
 
   /** Asks every node who holds the permits, and for how long. Changes nothing, and does not reject if nodes fail. */
   async inspect(): Promise<SemaphoreInspection> {
-    const { engine, settings } = this.#redlock["~open"]();
+    const { engine, settings } = getRedlockState(this.#redlock).open();
     const { lines } = createPermit(this.#limit, settings);
     const permits = await Promise.all(
       this.#resources().map((resource, permit) =>
@@ -151,7 +152,7 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
    * Resolves with `released` if there was a permit to delete, `expired` if there was none, or `unreachable`.
    */
   async forceRelease(): Promise<ReleaseOutcome> {
-    const { engine, settings } = this.#redlock["~open"]();
+    const { engine, settings } = getRedlockState(this.#redlock).open();
     const deletions = this.#resources().map((resource) => forceRelease(engine, settings, resource));
     const outcomes = await Promise.all(deletions);
     const order = ["unreachable", "released", "expired"] as const;

@@ -1,3 +1,5 @@
-// The packages of a version that take a `Redlock`, for tests in which two versions share one.
+// The packages of a version, for tests in which one process has two versions.
 export * from "@redlatch/core";
+export { ioredisNode } from "@redlatch/ioredis";
+export { nodeRedisNode } from "@redlatch/redis";
 export * from "@redlatch/reentrant";

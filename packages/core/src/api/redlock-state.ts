@@ -1,0 +1,84 @@
+import { closeEngine, createEngine, type Engine, isolateCalls } from "../acquire/engine.ts";
+import { RedlockClosedError } from "../base/errors.ts";
+import { RedlockEventEmitter } from "../base/events.ts";
+import type { RedlockOptions, UsingOptions } from "../base/options.ts";
+import type { RedisNode } from "../base/redis-node.ts";
+import { resolveOptions, type Settings } from "../base/settings.ts";
+import { checkVersion, VERSION } from "../base/version.ts";
+import { warnOfBuiltInOptions } from "../base/warnings.ts";
+import { createNodeGroup } from "../nodes/node-group.ts";
+import { createDeferred } from "../runtime/deferred.ts";
+
+/** What a call runs with. */
+export interface OpenedCall {
+  readonly engine: Engine;
+  readonly settings: Settings;
+}
+
+/** The inside of a Redlock, on which its own methods and all features build. */
+export class RedlockState {
+  readonly version: string = VERSION;
+  /** The defaults of a call. */
+  readonly settings: Settings;
+  /** The defaults of a call that runs work. */
+  readonly usingSettings: Settings;
+  readonly events: RedlockEventEmitter = new RedlockEventEmitter();
+  /** A call gets its engine from `openEngine`. */
+  readonly engine: Engine;
+  #closing: Promise<void> | undefined;
+
+  constructor(nodes: readonly RedisNode[], options: RedlockOptions) {
+    this.settings = resolveOptions(options);
+    this.usingSettings = { ...this.settings, autoExtend: options.autoExtend ?? true };
+    this.engine = createEngine(createNodeGroup([...nodes], this.settings.clock, this.events));
+    warnOfBuiltInOptions(this.engine.nodeGroup.warnings, options);
+  }
+
+  /**
+   * Returns the engine and the settings for a new call.
+   *
+   * @throws RedlockClosedError (CLOSED) after `close()`.
+   */
+  open(options?: UsingOptions, defaults?: Settings): OpenedCall {
+    return { engine: this.openEngine(), settings: this.resolve(options, defaults) };
+  }
+
+  /** @throws RedlockClosedError (CLOSED) after `close()`. */
+  openEngine(): Engine {
+    if (this.#closing) throw new RedlockClosedError();
+    const { engine } = this;
+    return engine.nodeGroup.platform.isolatesCalls ? isolateCalls(engine) : engine;
+  }
+
+  /** Checks the options of a call, and takes the others from `defaults`. */
+  resolve(options: UsingOptions | undefined, defaults: Settings = this.settings): Settings {
+    if (options === undefined) return defaults;
+    const settings = resolveOptions(options, defaults);
+    warnOfBuiltInOptions(this.engine.nodeGroup.warnings, options);
+    return settings;
+  }
+
+  /** A second call waits for the first. */
+  close(options: Parameters<typeof closeEngine>[2]): Promise<void> {
+    if (!this.#closing) {
+      const [promise, resolve] = createDeferred<void>();
+      // Set first, because a listener of a `lease.signal` may call this Redlock.
+      this.#closing = promise;
+      resolve(closeEngine(this.engine, this.settings, options));
+    }
+    return this.#closing;
+  }
+}
+
+/**
+ * The only way for a feature into a Redlock. It reads a property instead of using `instanceof`, because the Redlock may
+ * come from another copy of this version, or be behind a Proxy that forwards nothing else.
+ *
+ * @throws TypeError if `redlock` is not a Redlock, or comes from another version.
+ */
+export function getRedlockState(redlock: unknown): RedlockState {
+  const state: RedlockState | undefined = Object(redlock)["~state"]?.();
+  if (!state) throw new TypeError(`the first argument must be a Redlock, got ${typeof redlock}`);
+  checkVersion("Redlock", state);
+  return state;
+}

@@ -1,0 +1,13 @@
+import { checkVersion } from "../base/version.ts";
+import type { LeaseState } from "./lease-state.ts";
+
+/**
+ * The only way for another package into a lease. Its checks do not count as the program watching the lease.
+ *
+ * @throws TypeError if the lease comes from another version.
+ */
+export function getLeaseState(lease: object): LeaseState {
+  const state = (lease as { "~state"(): LeaseState })["~state"]();
+  checkVersion("lease", state);
+  return state;
+}
