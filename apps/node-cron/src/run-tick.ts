@@ -59,7 +59,7 @@ export async function runTick(
   // Checks the clock, too, because timers are late if the machine was asleep.
   while (Date.now() < tick.until.getTime()) {
     try {
-      const turn = await redlock.tryUsing(`cron:${tickName(tick)}`, work, options);
+      const turn = await redlock.tryUsing(`cron:${tickName(tick)}`, options, work);
       if (turn.ran) return turn.value;
       // A run in progress renews a lock of lockTtlMs. So a longer one means that the run is done.
       if ((turn.remainingMs ?? 0) > lockTtlMs) return "ran elsewhere";

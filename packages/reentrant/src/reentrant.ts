@@ -7,7 +7,12 @@ import {
   type UsingOptions,
   type Work,
 } from "@redlatch/core";
-import { getRedlockState, type RedlockState } from "@redlatch/core/internal";
+import {
+  getRedlockState,
+  type RedlockState,
+  readWorkArguments,
+  type WorkArguments,
+} from "@redlatch/core/internal";
 import { type Context, findHold, inherit } from "./context.ts";
 import { Hold } from "./hold.ts";
 import {
@@ -28,7 +33,6 @@ export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
 >;
 
 type Resources = string | readonly string[];
-type Arguments = [Work<unknown>, UsingOptions?] | [UsingOptions, Work<unknown>];
 
 /** The Redlock keeps its nested calls, so that all copies of this package and every Proxy find the same ones. */
 interface Host extends RedlockState {
@@ -71,9 +75,9 @@ export function reentrant<Fencing extends boolean>(
   host.reentrant ??= new Reentrant();
   const instance = host.reentrant;
   return {
-    using: async (resource: Resources, ...args: Arguments) =>
+    using: async (resource: Resources, ...args: WorkArguments<unknown>) =>
       ((await instance.call(redlock, resource, args, false)) as { value: unknown }).value,
-    tryUsing: (resource: Resources, ...args: Arguments) =>
+    tryUsing: (resource: Resources, ...args: WorkArguments<unknown>) =>
       instance.call(redlock, resource, args, true),
   } as ReentrantRedlock<Fencing>;
 }
@@ -84,14 +88,11 @@ class Reentrant {
   async call(
     redlock: Redlock,
     resource: Resources,
-    [first, second]: Arguments,
+    args: WorkArguments<unknown>,
     isTry: boolean,
   ): Promise<TryUsingResult<unknown>> {
-    const [options = {}, work] = (
-      typeof first === "function" ? [second, first] : [first, second]
-    ) as [UsingOptions | undefined, Work<unknown>];
-    if (typeof work !== "function")
-      throw new TypeError("work must be a function: using(resource, options, work)");
+    const usage = `${isTry ? "tryUsing" : "using"}(resource, options, work)`;
+    const [options = {}, work] = readWorkArguments(args, usage);
     const context = this.#contexts.getStore() ?? NO_HOLDS;
     const held = new Map<string, Hold>();
     const others: string[] = [];

@@ -15,7 +15,7 @@ it("an abort before the call rejects it at once with the reason, without I/O", a
     () => redlock.acquire("a", { signal }),
     () => redlock.tryAcquire("a", { signal }),
     () => redlock.using("a", { signal }, () => 1),
-    () => redlock.tryUsing("a", () => 1, { signal }),
+    () => redlock.tryUsing("a", { signal }, () => 1),
   ]) {
     expect(await setup.failure(call())).toBe(reason);
   }
@@ -230,7 +230,7 @@ it("a long-lived signal keeps no listener, however often it is used", async () =
   const redlock = setup.redlock();
   for (let round = 0; round < 50; round++) {
     await setup.run(redlock.using("a", { signal }, () => {}));
-    await setup.run(redlock.tryUsing("a", () => {}, { signal }));
+    await setup.run(redlock.tryUsing("a", { signal }, () => {}));
     await setup.release(await setup.run(redlock.acquire("a", { signal })));
   }
   setup.occupy([0, 1], 60_000);

@@ -48,7 +48,7 @@ describe.each<[string, (options: object, name: string) => unknown]>([
   ["acquire", (options, name) => redlock.acquire(name, options)],
   ["tryAcquire", (options, name) => redlock.tryAcquire(name, options)],
   ["using", (options, name) => redlock.using(name, options, work)],
-  ["tryUsing", (options, name) => redlock.tryUsing(name, work, options)],
+  ["tryUsing", (options, name) => redlock.tryUsing(name, options, work)],
   [
     "restore",
     async (options, name) => redlock.restore((await redlock.acquire(name)).handOver(), options),

@@ -304,14 +304,10 @@ it("tryUsing accepts onLost and extends automatically, like using", async () => 
   );
   expect(result).toEqual({ ran: true, value: true });
   const error = await setup.failure(
-    setup.redlock({ ttlMs: 1_000 }).tryUsing(
-      "a",
-      async () => {
-        for (const node of setup.nodes) node.memory.flush();
-        await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
-      },
-      { onLost: "throw" },
-    ),
+    setup.redlock({ ttlMs: 1_000 }).tryUsing("a", { onLost: "throw" }, async () => {
+      for (const node of setup.nodes) node.memory.flush();
+      await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
+    }),
   );
   expect(error).toMatchObject({ code: "LEASE_LOST" });
 });

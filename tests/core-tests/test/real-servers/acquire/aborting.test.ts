@@ -11,7 +11,7 @@ const CALLS: readonly { name: string; call: Call }[] = [
   { name: "acquire", call: (redlock, options) => redlock.acquire("a", options) },
   { name: "tryAcquire", call: (redlock, options) => redlock.tryAcquire("a", options) },
   { name: "using", call: (redlock, options) => redlock.using("a", options, () => "ran") },
-  { name: "tryUsing", call: (redlock, options) => redlock.tryUsing("a", () => "ran", options) },
+  { name: "tryUsing", call: (redlock, options) => redlock.tryUsing("a", options, () => "ran") },
 ];
 
 for (const harness of allAdapters(10_000)) {

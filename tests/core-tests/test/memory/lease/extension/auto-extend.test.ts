@@ -42,7 +42,7 @@ it("automatic extension is off in acquire and on in using, unless the call or th
       const inRestore = await wait("lock:r")();
       await setup.release(restored);
       const inUsing = await redlock.using("u", options, wait("lock:u"));
-      const inTryUsing = await redlock.tryUsing("t", wait("lock:t"), options);
+      const inTryUsing = await redlock.tryUsing("t", options, wait("lock:t"));
       const asked = byCall ?? byConstructor;
       expect([inAcquire, inRestore], `${byConstructor} ${byCall}`).toEqual(
         Array(2).fill(asked ?? false),

@@ -14,7 +14,7 @@ describe.each(KINDS)("%s", (kind) => {
       await world.sleep(100);
       for (const server of world.servers.slice(0, flushed)) server.restart();
     };
-    const result = world.run(createLock(kind, redlock).tryUsing(work, { onLost: "throw" }));
+    const result = world.run(createLock(kind, redlock).tryUsing({ onLost: "throw" }, work));
     return { result, losses: heard(redlock, "lost") };
   }
 
