@@ -131,7 +131,7 @@ export abstract class Call {
   #noteLostConnections({ isInterrupted }: FailedAttempt): boolean {
     if (!isInterrupted) return false;
     this.#disconnects++;
-    const { retriesAfterDisconnect = 1 } = this.engine.nodeGroup.platform;
+    const { retriesAfterDisconnect } = this.engine.nodeGroup.platform;
     return this.#disconnects <= retriesAfterDisconnect && this.wait.leftMs() > 0;
   }
 

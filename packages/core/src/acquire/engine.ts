@@ -5,6 +5,7 @@ import { Lines } from "../line/lines.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { NodeListCheck } from "../nodes/node-list.ts";
 import { LocalQueue } from "../queue/local-queue.ts";
+import { Outages } from "../queue/outages.ts";
 import type { TurnHost } from "../queue/turn.ts";
 import { FencingTokenSource } from "../quorum/fencing-token.ts";
 import { atMost } from "../runtime/clock.ts";
@@ -22,6 +23,8 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly activeWaits: ActiveWaits;
   /** Calls of `using`, from their wait to their release. */
   readonly runningWork: WaitGroup;
+  /** The ID of the latest run of each scheduled job, by its name. */
+  readonly latestRuns: Map<string, string>;
 }
 
 export const createEngine = (nodeGroup: NodeGroup): Engine =>
@@ -34,14 +37,16 @@ export const createEngine = (nodeGroup: NodeGroup): Engine =>
     leases: new LinkedList(),
     leaseCount: new WaitGroup(),
     runningWork: new WaitGroup(),
+    latestRuns: new Map(),
   });
 
 /** The state for calls that depend on no other call, like those of another process. */
 export const isolateCalls = (
-  shared: Omit<Engine, "queue" | "lines" | "subscriptions">,
+  shared: Omit<Engine, "queue" | "outages" | "lines" | "subscriptions">,
 ): Engine => ({
   ...shared,
   queue: new LocalQueue(),
+  outages: new Outages(shared.nodeGroup.clock),
   lines: new Lines(shared.nodeGroup),
   subscriptions: new Subscriptions(shared.nodeGroup),
 });

@@ -53,7 +53,7 @@ export class OwnerRelease {
     const expiresAtMs = clock.monotonicMs() + longestRemainingMs(this.#listVotes());
     round.eachVote().forEach(async (vote, index) => {
       if ((await vote).outcome === "failed")
-        repeatDeletion(engine.nodeGroup, index, { command, timeoutMs, expiresAtMs });
+        repeatDeletion(engine, index, { command, timeoutMs, expiresAtMs });
     });
   }
 

@@ -1,6 +1,5 @@
 import { getWeight } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
-import type { Outages } from "./outages.ts";
 import { findPredecessor, mayPass, type Queues } from "./precedence.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
@@ -19,8 +18,6 @@ const SKIPPED_TICKETS = 8;
  * `precedence.ts` has the rules.
  */
 export class LocalQueue {
-  /** The turn that finds the first outage sets this, because the queue may come from an older version. */
-  outages: Outages | undefined;
   readonly #queues = new Map<string, ResourceQueue>();
   #calls = 0;
 

@@ -11,7 +11,7 @@ import { readClocks } from "../runtime/clock.ts";
 import type { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { HeldLock, QueuedLease } from "./held-lock.ts";
 import type { LocalQueue } from "./local-queue.ts";
-import { Outages } from "./outages.ts";
+import type { Outages } from "./outages.ts";
 import { findNextTask, findObstacle } from "./precedence.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { type AttemptRecord, SharedAttempts } from "./shared-attempts.ts";
@@ -32,6 +32,7 @@ const YIELDING_RATIO = 10;
 export interface TurnHost {
   readonly nodeGroup: NodeGroup;
   readonly queue: LocalQueue;
+  readonly outages: Outages;
 }
 
 interface TurnOptions {
@@ -51,6 +52,7 @@ export class Turn {
   /** Whether the call does not wait in the queue, and only looks whether this process is in the way. */
   protected readonly isTry: boolean;
   readonly #nodeGroup: NodeGroup;
+  readonly #outages: Outages;
   /** The place in the line on the nodes that the release has to leave. Reused keys bring their own. */
   #place: Place | undefined;
   /** Undefined until the call has the lock, or continues the streak of the previous task. */
@@ -70,6 +72,7 @@ export class Turn {
     this.entry = new QueueEntry(primitive, settings);
     this.isTry = isTry;
     this.#nodeGroup = host.nodeGroup;
+    this.#outages = host.outages;
     this.#place = place;
   }
 
@@ -189,14 +192,13 @@ export class Turn {
    */
   noteOutage(createRefusal: CreateRefusal, nextResultMs: number): void {
     this.#hasFoundOutage = true;
-    this.queue.outages ??= new Outages(this.#nodeGroup.clock);
-    this.queue.outages.add(this.primitive.resources, createRefusal, nextResultMs);
+    this.#outages.add(this.primitive.resources, createRefusal, nextResultMs);
   }
 
   /** Notes that the nodes have granted or denied an attempt. */
   noteAnswer(): void {
     this.#hasFoundOutage = false;
-    this.queue.outages?.delete(this.primitive.resources);
+    this.#outages.delete(this.primitive.resources);
   }
 
   /** Gives a ticket for the line to the calls that wait behind this one without a ticket. */
@@ -286,7 +288,7 @@ export class Turn {
     const decidingResources = predecessor.createRefusal
       ? predecessor.primitive.resources
       : resources;
-    const createRefusal = isCauseLocal ? undefined : this.queue.outages?.find(decidingResources);
+    const createRefusal = isCauseLocal ? undefined : this.#outages.find(decidingResources);
     return createRefusal?.(resources) ?? this.entry.createLocalRefusal(predecessor);
   }
 

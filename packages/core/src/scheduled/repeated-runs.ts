@@ -1,23 +1,22 @@
-import type { Warnings } from "../base/warnings.ts";
+import type { Engine } from "../acquire/engine.ts";
 import { quote } from "../runtime/format-value.ts";
 
 /** A program can have a job for each of its tenants, so a Redlock does not remember them all. */
 const MOST_JOBS = 1_000;
 
-/** The latest run of each job. This is not stored on the Redlock, which may come from an older version. */
-const latestRuns = new WeakMap<Warnings, Map<string, string>>();
-
 /** Remembers a job's run, and warns if it is the same as the previous one, which usually means that `run` is wrong. */
-export function warnOfRepeatedRun(warnings: Warnings, name: string, id: string): void {
-  const runs = latestRuns.get(warnings) ?? new Map<string, string>();
-  latestRuns.set(warnings, runs);
-  if (runs.get(name) === id)
-    warnings.print(
+export function warnOfRepeatedRun(
+  { latestRuns, nodeGroup }: Engine,
+  name: string,
+  id: string,
+): void {
+  if (latestRuns.get(name) === id)
+    nodeGroup.warnings.print(
       "repeated run",
       `the job ${quote(name)} got the run ${quote(id)} twice in a row. A repeat within minHoldMs is skipped, even if the first call failed. That is expected if your scheduler delivered one run twice. Otherwise pass runScheduled() a different run for each time on the schedule. With @LockedCron, start an extra run by calling the method, not fireOnTick()`,
     );
-  runs.set(name, id);
-  if (runs.size > MOST_JOBS) forgetNewerHalf(runs);
+  latestRuns.set(name, id);
+  if (latestRuns.size > MOST_JOBS) forgetNewerHalf(latestRuns);
 }
 
 /**
