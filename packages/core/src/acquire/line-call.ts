@@ -89,7 +89,7 @@ export class LineCall extends Call {
   #chooseDelayMs(failure: FailedAttempt, statuses: readonly LineStatus[]): number {
     const { engine, primitive } = this;
     const isInLine = statuses.length > 0;
-    if (!isInLine && failure.holder) engine.lines.warnIfRefused(primitive.lines);
+    if (!isInLine && failure.holder) engine.lines.warnIfRejected(primitive.lines);
     const visitMs = isInLine ? this.#chooseVisitMs(failure, statuses) : undefined;
     return this.#timer.chooseDelayMs(failure, { visitMs, hasTicket: this.#place.hasTicket });
   }

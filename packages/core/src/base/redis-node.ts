@@ -50,6 +50,12 @@ export interface RedisNode {
    * @internal
    */
   readonly hasFixedTimeout?: boolean;
+  /**
+   * The adapter's option of this name, if it is above 0.
+   *
+   * @internal
+   */
+  readonly minReplicas?: number;
   /** The driver's client. Two nodes with the same client are refused. */
   readonly client?: object | undefined;
   /**

@@ -12,8 +12,6 @@ export interface GrantedVote {
   readonly fence?: number;
   /** Whether it had the keys already when it was asked to set them: the driver has sent the command twice. */
   readonly hadKeys?: true;
-  /** @deprecated Never set. `inspect` says how many wait. */
-  readonly listeners?: number;
   /**
    * Which of several keys the node has granted. Only grants of the same ones add up to a majority.
    *

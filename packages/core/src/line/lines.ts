@@ -42,11 +42,8 @@ export class Lines {
     return this.#processId;
   }
 
-  /**
-   * Warns if a node has rejected the keys of these lines. That matters only once somebody has to wait. A `Semaphore` of
-   * an older copy of the package calls this method by its name.
-   */
-  warnIfRefused(lines: readonly string[]): void {
+  /** Warns if a node has rejected the keys of these lines. That matters only once somebody has to wait. */
+  warnIfRejected(lines: readonly string[]): void {
     const { nodes, warnings } = this.nodeGroup;
     const node = nodes.find(({ name }) => this.#rejected.has(name + lines));
     if (!node) return;

@@ -29,7 +29,7 @@ import type { RedisNode } from "../base/redis-node.ts";
  * ```
  */
 export function behindTwemproxy(node: RedisNode): RedisNode {
-  if ("minReplicas" in node)
+  if (node.minReplicas)
     throw new TypeError("minReplicas does not work behind twemproxy, which has no WAIT: remove it");
   const { name, timeoutMs, client, keyPrefix } = node;
   // Not `ordered`: the proxy may have several connections to a server.

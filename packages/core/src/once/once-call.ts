@@ -48,7 +48,7 @@ export function retrySettings(
   return { ...settings, waitMs: Math.max(leastMs, lock.records.askedMs + waitMs - lock.nowMs) };
 }
 
-/** Reports a call that has needed no lock. Released versions report it with this code, too. */
+/** Reports a call that has needed no lock. */
 export function emitHit(call: OnceCall): void {
   emitRefused(call, { code: "RESOURCE_HELD", owner: undefined, isHit: true });
 }

@@ -8,7 +8,7 @@ import type { Round } from "../quorum/round.ts";
 import { sendRound } from "../quorum/send-round.ts";
 import { waitingKey } from "./reader.ts";
 
-/** Keeps readers out that ignore the line, while a writer waits for those inside: `tryAcquire`, and older versions. */
+/** While a writer waits for the readers inside, keeps out new readers that ignore the line, such as `tryAcquire`. */
 export class WriterAnnouncement {
   readonly #nodeGroup: NodeGroup;
   readonly #settings: Settings;
