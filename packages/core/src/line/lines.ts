@@ -6,7 +6,6 @@ import { PROCESS_ID_WIDTH } from "../lua/scripts.generated.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
 import { quote } from "../runtime/format-value.ts";
-import { sha1 } from "../runtime/sha1.ts";
 import { shortLived } from "../runtime/short-lived.ts";
 import { parseLineVote, type Visit, visitOptions } from "./visit.ts";
 
@@ -38,7 +37,7 @@ export class Lines {
 
   /** What the lines call this process. It is derived from the first token that waits. */
   identify(token: string): string {
-    this.#processId ??= (this.#number + sha1(token)).slice(0, PROCESS_ID_WIDTH);
+    this.#processId ??= this.#number + drawHexDigits(token, PROCESS_ID_WIDTH - this.#number.length);
     return this.#processId;
   }
 
@@ -83,6 +82,16 @@ export class Lines {
       },
     });
   }
+}
+
+/**
+ * Takes random digits from a token. `Random.uniform` would not do, because it gives the same numbers in restored copies
+ * of a virtual machine, and is often a constant in tests.
+ */
+function drawHexDigits(token: string, count: number): string {
+  let number = 0;
+  for (const letter of token) number = (number * 31 + letter.charCodeAt(0)) % 16 ** count;
+  return number.toString(16).padStart(count, "0");
 }
 
 function remember(entries: Set<string>, entry: string): void {

@@ -1,5 +1,3 @@
-import { encodeUtf8 } from "../runtime/utf8.ts";
-
 /** How large a value and its fingerprint may be together as JSON. Each call reads them from every node. */
 const MAX_BYTES = 262_144;
 
@@ -14,10 +12,10 @@ const JSON_TYPES = "plain objects, arrays, strings, finite numbers, booleans, nu
 /** @throws Error that says what is wrong, and shows nothing of the value. */
 export function encodePayload(payload: Payload): string {
   const text = stringify(payload, `it is not JSON: return ${JSON_TYPES}`);
-  const { length } = encodeUtf8(text);
-  if (length <= MAX_BYTES) return text;
+  const { size } = new Blob([text]);
+  if (size <= MAX_BYTES) return text;
   throw new RangeError(
-    `it has ${length} bytes, and may have ${MAX_BYTES}: store it elsewhere, and return its address`,
+    `it has ${size} bytes, and may have ${MAX_BYTES}: store it elsewhere, and return its address`,
   );
 }
 
