@@ -33,6 +33,7 @@ export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
 >;
 
 type Resources = string | readonly string[];
+type Arguments = WorkArguments<Work<unknown>>;
 
 /** The Redlock keeps its nested calls, so that all copies of this package and every Proxy find the same ones. */
 interface Host extends RedlockState {
@@ -75,9 +76,9 @@ export function reentrant<Fencing extends boolean>(
   host.reentrant ??= new Reentrant();
   const instance = host.reentrant;
   return {
-    using: async (resource: Resources, ...args: WorkArguments<unknown>) =>
+    using: async (resource: Resources, ...args: Arguments) =>
       ((await instance.call(redlock, resource, args, false)) as { value: unknown }).value,
-    tryUsing: (resource: Resources, ...args: WorkArguments<unknown>) =>
+    tryUsing: (resource: Resources, ...args: Arguments) =>
       instance.call(redlock, resource, args, true),
   } as ReentrantRedlock<Fencing>;
 }
@@ -88,7 +89,7 @@ class Reentrant {
   async call(
     redlock: Redlock,
     resource: Resources,
-    args: WorkArguments<unknown>,
+    args: Arguments,
     isTry: boolean,
   ): Promise<TryUsingResult<unknown>> {
     const usage = `${isTry ? "tryUsing" : "using"}(resource, options, work)`;

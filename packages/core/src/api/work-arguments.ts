@@ -1,11 +1,8 @@
 import type { UsingOptions } from "../base/options.ts";
-import type { Work } from "../lease/using.ts";
 import { formatValue } from "../runtime/format-value.ts";
 
 /** The last arguments of a call that runs work. */
-export type WorkArguments<Value, Fenced extends boolean = boolean> =
-  | [work: Work<Value, Fenced>]
-  | [options: UsingOptions | undefined, work: Work<Value, Fenced>];
+export type WorkArguments<Work> = [work: Work] | [options: UsingOptions | undefined, work: Work];
 
 /**
  * Returns the options and the work.
@@ -13,10 +10,10 @@ export type WorkArguments<Value, Fenced extends boolean = boolean> =
  * @param usage - How to write the call, for errors.
  * @throws TypeError if the work is not a function, or comes before the options.
  */
-export function readWorkArguments<Value, Fenced extends boolean>(
-  args: WorkArguments<Value, Fenced>,
+export function readWorkArguments<Work>(
+  args: WorkArguments<Work>,
   usage: string,
-): [options: UsingOptions | undefined, work: Work<Value, Fenced>] {
+): [options: UsingOptions | undefined, work: Work] {
   const [options, work] = args.length === 1 ? [undefined, args[0]] : args;
   if (typeof options === "function" && typeof work !== "function")
     throw new TypeError(`the options must come before the work: ${usage}`);

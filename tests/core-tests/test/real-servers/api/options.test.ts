@@ -64,7 +64,7 @@ describe(`arguments (${harness.title})`, () => {
       await redlock.acquire(resource, given).catch((reason) => reason),
       await redlock.tryAcquire(resource, given).catch((reason) => reason),
       await redlock.using(resource, given as object, () => {}).catch((reason) => reason),
-      await redlock.tryUsing(resource, given, () => {}).catch((reason) => reason),
+      await redlock.tryUsing(resource, given as object, () => {}).catch((reason) => reason),
     ];
     expect(commands()).toBe(0);
     return refusals;
