@@ -352,6 +352,25 @@ describe.each(clients)("when a connection of $driver breaks", ({ open }) => {
   });
 });
 
+it.each([
+  ...newestClients.map(({ driver, connect }) => ({ driver, connect, scheme: "redis" })),
+  {
+    driver: "Upstash",
+    connect: (url: string) => upstashNode(new Upstash({ url, token: "token" })),
+    scheme: "http",
+  },
+])(
+  "no undo follows an attempt that $driver could not send to a closed port",
+  async ({ connect, scheme }) => {
+    const node = connect(`${scheme}://127.0.0.1:${await freePort()}`);
+    using sent = vi.spyOn(node, "send");
+    const redlock = lockOver(node);
+    await expect(redlock.tryAcquire("a")).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
+    await redlock.close();
+    expect(sent.mock.calls.filter(([[name]]) => name.startsWith("EVAL"))).toHaveLength(1);
+  },
+);
+
 describe.each(clientsAndPools)("when $driver loses its connection unnoticed", ({ connect }) => {
   it("tryUsing runs if its connection was closed and the process has not noticed yet", async () => {
     const redlock = lockOver(connect(proxy.url), { onNodeListMismatch: "ignore" });

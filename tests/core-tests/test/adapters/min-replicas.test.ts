@@ -72,7 +72,10 @@ describe.each(clientsAndPools)("$driver", ({ connect }) => {
   it("an acquisition that no replica acknowledges fails, names the replicas and is undone", async () => {
     const server = await startServer();
     const redlock = lockOver(connect(server.url, HASTY));
-    await expect(redlock.tryAcquire("a")).rejects.toMatchObject(UNACKNOWLEDGED);
+    await expect(redlock.tryAcquire("a")).rejects.toMatchObject({
+      ...UNACKNOWLEDGED,
+      votes: [{ cause: { hasRun: true } }],
+    });
     await expect.poll(() => server.command("KEYS", "lock:*")).toEqual([]);
   });
 });

@@ -12,8 +12,6 @@ export interface Builds {
   checkout(version: Version): string;
   /** A program of the folder `programs`, with the packages of a version. */
   program(version: Version, name: string): string;
-  /** The same with the core of one version, and the other packages of another. */
-  mixedProgram(versions: { core: Version; adapters: Version }, name: string): string;
   /** The command `redlatch` of a version. */
   command(version: Version): string;
 }
@@ -27,15 +25,12 @@ export function useBuilds(): Builds {
     return createOnce(join(folder, version), (draft) => extractRelease(version, draft));
   }
 
-  function build(version: Version, source: string, core = version): string {
+  function build(version: Version, source: string): string {
     const name = basename(source, ".ts");
-    const built = createOnce(join(folder, `${version}-${core}-${name}`), (draft) => {
+    const built = createOnce(join(folder, `${version}-${name}`), (draft) => {
       // The command reads its version from the folder above it.
       cpSync(join(repository, "packages/cli/package.json"), join(draft, "package.json"));
-      const alias = {
-        ...toAliases(listModules(checkout(version))),
-        "@redlatch/core": join(checkout(core), "packages/core/src/index.ts"),
-      };
+      const alias = toAliases(listModules(checkout(version)));
       bundle(source, alias, join(draft, "dist", `${name}.mjs`));
     });
     return join(built, "dist", `${name}.mjs`);
@@ -43,7 +38,6 @@ export function useBuilds(): Builds {
   return {
     checkout,
     program: (version, name) => build(version, findProgram(name)),
-    mixedProgram: ({ core, adapters }, name) => build(adapters, findProgram(name), core),
     command: (version) => build(version, join(checkout(version), "packages/cli/src/main.ts")),
   };
 }
