@@ -15,7 +15,7 @@ import { memoryNode } from "@redlatch/testing";
 import { onTestFinished } from "vitest";
 import { runBlock } from "../../core-tests/test/docs/run-block.ts";
 
-export const CACHE: string = fileURLToPath(new URL("../.cache", import.meta.url));
+const CACHE = fileURLToPath(new URL("../.cache", import.meta.url));
 
 let importCount = 0;
 

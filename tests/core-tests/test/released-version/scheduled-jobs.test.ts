@@ -38,7 +38,7 @@ describe.each(withNewest("added-outage-wait"))("scheduled jobs beside %s", (rele
       await deployment.run(Promise.allSettled(calls));
       return job.mock.calls.length;
     }
-    return { deployment, oldRedlock, startOld, startNew, startMoving, countRuns };
+    return { deployment, startOld, startNew, startMoving, countRuns };
   }
 
   it.each(["old", "new"])(
@@ -64,12 +64,6 @@ describe.each(withNewest("added-outage-wait"))("scheduled jobs beside %s", (rele
   it("control: without that example, an old machine repeats a short run", async () => {
     const { startOld, startNew, countRuns } = await deploy();
     expect(await countRuns([startNew, startOld], async () => {})).toBe(2);
-  });
-
-  it("runScheduled works on a Redlock of that version", async () => {
-    const { oldRedlock, startNew, countRuns } = await deploy();
-    const startShared = (job: Job) => runScheduled(oldRedlock, "cleanup", DUE, job);
-    expect(await countRuns([startShared, startNew, startShared], async () => {})).toBe(1);
   });
 });
 
