@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { TTL_MS, useDeployment } from "./deployment.ts";
-import { bothOrders, NEWEST, type Version, withNewest } from "./releases.ts";
+import { BASELINE, bothOrders, type Version, withNewest } from "./releases.ts";
 
 const { builds, servers, start, urls } = useDeployment();
 
@@ -33,8 +33,7 @@ function launch(version: Version, line: string, script?: string, variables = {})
 
 const run = (...args: Parameters<typeof launch>) => launch(...args).ended;
 
-// The newest release has the commands and flags of all older ones.
-it.each([NEWEST])("every command and flag of %s still exists", async (release) => {
+it.each([BASELINE])("every command and flag of %s still exists", async (release) => {
   const { stdout } = await run(release, "--help");
   const commands = stdout.split("Commands:")[1]!.match(/(?<=^ {2})(?!help)\w+/gm)!;
   expect(commands).toContain("demo");
@@ -77,7 +76,7 @@ describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (
 });
 
 // The other files test the locks and terms of older releases.
-describe.each(bothOrders([NEWEST]))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest(BASELINE)))("first %s, then %s", (first, second) => {
   it("`status` and `release` find the lock that --min-hold has left", async () => {
     const prefix = { REDLATCH_KEY_PREFIX: "shop:" };
     const ran = await run(first, "run --min-hold 1m job", "echo $REDLATCH_RESOURCE", prefix);
@@ -108,7 +107,7 @@ describe.each(bothOrders([NEWEST]))("first %s, then %s", (first, second) => {
   });
 });
 
-it.each(bothOrders([NEWEST]))(
+it.each(bothOrders(withNewest(BASELINE)))(
   "the locks and permits of %s appear in `list` of %s",
   async (first, second) => {
     const holder = start(first, { owner: "one" });
@@ -149,7 +148,7 @@ it.each(bothOrders(withNewest("added-once")))(
   },
 );
 
-it.each([NEWEST])("scripts get the same exit codes as from %s", async (release) => {
+it.each([BASELINE])("scripts get the same exit codes as from %s", async (release) => {
   const file = relative(".", join(builds.checkout(release), "nodes.txt"));
   writeFileSync(file, urls().join("\n"));
   async function expectCode(code: number, line: string) {

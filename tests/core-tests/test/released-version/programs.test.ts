@@ -3,7 +3,7 @@ import { promisify } from "node:util";
 import { restServer } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { useDeployment } from "./deployment.ts";
-import { RELEASES, type Version, withNewest } from "./releases.ts";
+import { BASELINE, type Version, withNewest } from "./releases.ts";
 
 // Results may gain properties, so they are compared with `toMatchObject`.
 
@@ -17,83 +17,59 @@ async function run(version: Version, program: string, args = urls()) {
   return JSON.parse(stdout);
 }
 
-/** Each release is compared with the same results of this version. */
-const currentResults = new Map<string, unknown>();
-
-async function runCurrent(program: string) {
-  if (!currentResults.has(program)) currentResults.set(program, await run("current", program));
-  return currentResults.get(program);
-}
-
-it.each(RELEASES)("a program with locks gets the same results as with %s", async (release) => {
-  const released = await run(release, "calls");
-  expect(released["tryUsing what is free"]).toEqual({ ran: true, value: 1 });
-  expect(await runCurrent("calls")).toMatchObject(released);
-});
-
-it.each(withNewest("added-semaphores"))(
-  "a program with semaphores and read-write locks gets the same results as with %s",
-  async (release) => {
-    const released = await run(release, "shared-lock-calls");
-    expect(released["read beside a reader"]).toEqual({ ran: true, value: 1 });
-    expect(await runCurrent("shared-lock-calls")).toMatchObject(released);
-  },
-);
-
-it.each(withNewest("added-once"))(
-  "a program with `once` gets the same results as with %s",
-  async (release) => {
-    const released = await run(release, "once-calls");
-    expect(released["a later caller"]).toEqual({ ran: false, value: { token: "first" } });
-    expect(await runCurrent("once-calls")).toMatchObject(released);
-  },
-);
-
-it.each(withNewest("added-once"))(
-  "a program with nested locks, waiters and a draining shutdown gets the same results as with %s",
-  async (release) => {
-    const released = await run(release, "waiting-calls");
-    expect(released["a nested call gets its caller's lease"]).toBe(true);
-    expect(await runCurrent("waiting-calls")).toMatchObject(released);
-  },
-);
-
-it.each(withNewest("added-weights"))(
-  "a program with weights, its own driver and the event `notStored` gets the same results as with %s",
-  async (release) => {
-    const released = await run(release, "weight-calls");
-    expect(released).toMatchObject({
+/** Each row has a few of the expected results, so that a program cannot pass by failing in both versions. */
+it.each([
+  ["locks", "calls", { "tryUsing what is free": { ran: true, value: 1 } }],
+  [
+    "semaphores and read-write locks",
+    "shared-lock-calls",
+    { "read beside a reader": { ran: true, value: 1 } },
+  ],
+  ["`once`", "once-calls", { "a later caller": { ran: false, value: { token: "first" } } }],
+  [
+    "nested locks, waiters and a draining shutdown",
+    "waiting-calls",
+    { "a nested call gets its caller's lease": true },
+  ],
+  [
+    "weights, its own driver and the event `notStored`",
+    "weight-calls",
+    {
       "the permits of a heavy call": 2,
       "a waiter after the limit has grown": 2,
       "the event of a value that is not stored": [[["once:map"], "RESULT_NOT_STORED"]],
-    });
-    expect(await runCurrent("weight-calls")).toMatchObject(released);
-  },
-);
-
-it.each(withNewest("moved-tombstones"))(
-  "a driver with a key prefix sees the same keys and acquisitions as with %s",
-  async (release) => {
-    const released = await run(release, "driver-calls");
-    expect(released).toMatchObject({
-      "the keys of a lock": [expect.stringMatching(/^app:fence.*:colocated$/), "app:lock:taken"],
+    },
+  ],
+  [
+    "a driver that watches acquisitions",
+    "driver-calls",
+    {
       "a free lock": [{ startsWork: true, hasTimeLeft: true }],
       "a held lock": [{ startsWork: false }],
       "a stored result": [{ startsWork: true }],
-    });
-    expect(await runCurrent("driver-calls")).toMatchObject(released);
-  },
-);
+    },
+  ],
+  [
+    "locks by owner",
+    "by-owner-calls",
+    { "releaseByOwner of the owner": "released", "releaseByOwner without Redis": "unreachable" },
+  ],
+])(`a program with %s gets the same results as with ${BASELINE}`, async (_, program, expected) => {
+  const released = await run(BASELINE, program);
+  expect(released).toMatchObject(expected);
+  expect(await run("current", program)).toMatchObject(released);
+});
 
-it.each(withNewest("added-locks-by-owner"))(
-  "a program with locks by owner gets the same results as with %s",
+// The names of keys and nodes are stored data, so the remaining tests also run older releases.
+
+it.each(withNewest("moved-tombstones"))(
+  "a driver with a key prefix stores the same keys as with %s",
   async (release) => {
-    const released = await run(release, "by-owner-calls");
-    expect(released).toMatchObject({
-      "releaseByOwner of the owner": "released",
-      "releaseByOwner without Redis": "unreachable",
-    });
-    expect(await runCurrent("by-owner-calls")).toMatchObject(released);
+    const readKeys = async (version: Version) =>
+      (await run(version, "driver-calls"))["the keys of a lock"];
+    const released = await readKeys(release);
+    expect(released).toEqual([expect.stringMatching(/^app:fence.*:colocated$/), "app:lock:taken"]);
+    expect(await readKeys("current")).toEqual(released);
   },
 );
 

@@ -69,6 +69,9 @@ export const RELEASES = Object.keys(COMMITS) as readonly Release[];
 
 export const NEWEST = RELEASES.at(-1) as Release;
 
+/** For programs: those that follow the manual of this release must keep working. A new release does not replace it. */
+export const BASELINE: Release = "0.7.13";
+
 /** Whether `text` is the name of a release, or at least the first seven digits of its commit. */
 export const matchesRelease = (text: string, release: Release): boolean =>
   text === release || (text.length >= 7 && COMMITS[release].startsWith(text));

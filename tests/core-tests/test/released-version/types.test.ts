@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { expect, it } from "vitest";
@@ -6,7 +7,7 @@ import { listModules, listRedlatchModules, toAliases } from "../../../../scripts
 import { type CodeBlock, codeBlocksIn } from "../docs/code-blocks.ts";
 import { findFaults } from "../docs/type-check.ts";
 import { useBuilds } from "./build.ts";
-import { RELEASES, repository } from "./releases.ts";
+import { BASELINE, repository } from "./releases.ts";
 
 const builds = useBuilds();
 
@@ -26,11 +27,14 @@ const needsOnlyClients = ({ code }: CodeBlock) =>
       /^(@?redlatch|node:|(io|@upstash\/)?redis$)/.test(fileName),
     );
 
-/** Returns a program that imports everything that a module exports, and uses each value. */
-function importEverything(name: string, source: string): CodeBlock {
-  const file = ts.createSourceFile(source, readFileSync(source, "utf8"), ts.ScriptTarget.Latest);
-  const exported = file.statements.flatMap(exportedNames);
-  const lines = exported.map(
+/** Returns a program that imports those exports of a module that the manual names, and uses each value. */
+function importDocumented(name: string, source: string, words: ReadonlySet<string>): CodeBlock {
+  // Without parent nodes, the declaration of a constant does not show that it is exported.
+  const setParentNodes = true;
+  const code = readFileSync(source, "utf8");
+  const file = ts.createSourceFile(source, code, ts.ScriptTarget.Latest, setParentNodes);
+  const documented = file.statements.flatMap(exportedNames).filter(({ text }) => words.has(text));
+  const lines = documented.map(
     ({ text, isType }) =>
       `import { ${text} as _${text} } from "${name}"; ${isType ? "" : `_${text};`}`,
   );
@@ -53,20 +57,31 @@ function exportedNames(statement: ts.Statement): { text: string; isType: boolean
     .map(({ name }) => ({ text: (name as ts.Identifier).text, isType }));
 }
 
-it.each(RELEASES)(
-  "the examples in the manual of %s compile, and all its exports still exist",
-  (release) => {
-    const checkout = builds.checkout(release);
-    const files = readdirSync(checkout, { recursive: true, encoding: "utf8" });
-    const documents = files.filter((file) =>
-      /^(docs\/.*|(packages\/[^/]+\/)?README)\.md$/.test(file),
-    );
-    const examples = codeBlocksIn(checkout, documents).filter(needsOnlyClients);
-    const imports = publicModules(checkout).map(({ name, source }) =>
-      importEverything(name, source),
-    );
-    expect(examples.length).toBeGreaterThan(20);
-    expect(imports.filter(({ code }) => code === "")).toEqual([]);
-    expect(compile([...examples, ...imports])).toEqual([]);
-  },
-);
+function readManual() {
+  const checkout = builds.checkout(BASELINE);
+  const files = readdirSync(checkout, { recursive: true, encoding: "utf8" });
+  const documents = files.filter((file) =>
+    /^(docs\/.*|(packages\/[^/]+\/)?README)\.md$/.test(file),
+  );
+  return { checkout, documents };
+}
+
+it(`the examples in the manual of ${BASELINE} compile`, () => {
+  const { checkout, documents } = readManual();
+  const examples = codeBlocksIn(checkout, documents).filter(needsOnlyClients);
+  expect(examples.length).toBeGreaterThan(20);
+  expect(compile(examples)).toEqual([]);
+});
+
+it(`the exports that the manual of ${BASELINE} names still exist`, () => {
+  const { checkout, documents } = readManual();
+  const text = documents.map((file) => readFileSync(join(checkout, file), "utf8")).join("\n");
+  // Outside code, only words in camel case count, because an export such as `Holding` is also an English word.
+  const names = text.match(/`+[^`]+`+|\b\w+[a-z][A-Z]\w*/g) ?? [];
+  const words = new Set(names.join(" ").match(/\w+/g));
+  const imports = publicModules(checkout).map(({ name, source }) =>
+    importDocumented(name, source, words),
+  );
+  expect(imports.filter(({ code }) => code === "")).toEqual([]);
+  expect(compile(imports)).toEqual([]);
+});
