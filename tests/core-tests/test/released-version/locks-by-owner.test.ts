@@ -4,8 +4,8 @@ import { bothOrders, withNewest } from "./releases.ts";
 
 const { servers, start, untilSubscribed } = useDeployment();
 
-// The release checked-before-work is the last one without these calls.
-describe.each(withNewest("checked-before-work"))("locks by owner beside %s", (release) => {
+// The release moved-tombstones does not have these calls.
+describe.each(withNewest("moved-tombstones"))("locks by owner beside %s", (release) => {
   it("a process of that version is kept out, sees the owner, and is woken by the release", async () => {
     const [current, old] = [start("current"), start(release, NO_POLLING)];
     expect(await current.ask("tryAcquireOrExtendByOwner", "page", "tab", 4 * TTL_MS)).toBe(true);

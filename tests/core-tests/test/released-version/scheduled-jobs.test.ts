@@ -16,11 +16,12 @@ const { runCleanup } = await runBlock<{
   runCleanup(redlock: Redlock, date: Date, job: Job): Promise<unknown>;
 }>("CHANGELOG.md", "moving-job.ts");
 
-/** What the manual printed before there was `runScheduled`. */
+/** A job under a plain lock, as the upgrade step that leads to `runScheduled` describes it. */
 const runOldRecipe = (redlock: Redlock, job: Job) =>
   redlock.tryUsing("cleanup", { minHoldMs: 30_000, ttlMs: 30_000, outageWaitMs: 8_000 }, job);
 
-describe.each(withNewest("added-outage-wait"))("scheduled jobs beside %s", (release) => {
+// The release added-locks-by-owner does not have `runScheduled`.
+describe.each(withNewest("added-locks-by-owner"))("scheduled jobs beside %s", (release) => {
   async function deploy() {
     const old: Copy = await import(pathToFileURL(builds.program(release, "copy")).href);
     const deployment = new Deployment(3);

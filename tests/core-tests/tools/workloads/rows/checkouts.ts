@@ -38,7 +38,7 @@ export const CHECKOUTS: readonly Workload[] = [
   {
     ...setup,
     name: "3 processes lock a cart and its products, and one runs 0.7.7",
-    mixedWith: "checked-shutdown-order",
+    mixedWith: "0.7.7",
     run: (world, releasedCore) =>
       checkOut(world, [world.start(), world.start(), world.start({}, undefined, releasedCore)]),
   },
