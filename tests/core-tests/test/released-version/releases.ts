@@ -40,7 +40,7 @@ export type Version = Release | "current";
 
 const RELEASES = Object.keys(COMMITS) as readonly Release[];
 
-export const NEWEST = RELEASES.at(-1) as Release;
+const NEWEST = RELEASES.at(-1) as Release;
 
 /** For programs: those that follow the manual of this release must keep working. A new release does not replace it. */
 export const BASELINE: Release = "0.7.13";
