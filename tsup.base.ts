@@ -1,4 +1,5 @@
 import type { Options } from "tsup";
+import { writeBundledLicences } from "./scripts/bundled-licences.mjs";
 
 /** The options from which each `tsup.config.ts` in `packages` starts. Each names its `entry`, where knip reads it. */
 export const base: Options = {
@@ -10,4 +11,18 @@ export const base: Options = {
   noExternal: ["@redlatch/core/internal"],
   clean: true,
   sourcemap: true,
+};
+
+/** The options for a package that bundles other people's code. tsup bundles what is not in `dependencies`. */
+export const withLicences: Options = {
+  esbuildPlugins: [
+    {
+      name: "licences",
+      setup({ onEnd }) {
+        onEnd(({ metafile }) => {
+          if (metafile) writeBundledLicences(process.cwd(), [metafile]);
+        });
+      },
+    },
+  ],
 };

@@ -1,12 +1,20 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { inRepository, readJson } from "./repository.mjs";
+import { readJson } from "./repository.mjs";
 
-/** Returns the licences of the packages that files come from. Their authors ask for a copy in what contains them. */
-export function bundledLicences(files) {
+/**
+ * Writes the licences of the packages that were bundled to `dist/licences.txt`. Their authors ask for a copy in what
+ * contains them.
+ *
+ * @param packageFolder - The folder in which esbuild ran.
+ * @param metafiles - Those of esbuild's results.
+ */
+export function writeBundledLicences(packageFolder, metafiles) {
+  const files = metafiles.flatMap(({ inputs }) => Object.keys(inputs));
   const folders = files.map((file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file)?.[0]);
-  const texts = folders.filter(Boolean).map((folder) => licenceOf(inRepository(folder)));
-  return [...new Set(texts)].sort().join("\n\n");
+  const texts = folders.filter(Boolean).map((folder) => licenceOf(join(packageFolder, folder)));
+  mkdirSync(join(packageFolder, "dist"), { recursive: true });
+  writeFileSync(join(packageFolder, "dist/licences.txt"), [...new Set(texts)].sort().join("\n\n"));
 }
 
 function licenceOf(folder) {

@@ -1,6 +1,8 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { type Compilation, compile, hover } from "../src/compile.ts";
-import { builds } from "../src/folders.ts";
+import { builds, consumer } from "../src/folders.ts";
 import { runProgram } from "../src/run-program.ts";
 import { bun, deno, node, thisNode } from "../src/runtimes.ts";
 
@@ -21,6 +23,12 @@ describe.each(builds)("$name", ({ folder }) => {
       // Two copies of the core, and still each knows the other's errors.
       expect(said.crossed).toEqual(Array(2).fill({ known: true, same: false }));
     });
+  });
+
+  it("the testing tools work as Jest's jsdom loads them: as CommonJS, and without TextEncoder", async () => {
+    const onlyCommonJs = { ...node(22), args: ["--no-experimental-require-module"] };
+    const program = `${folder}/modules/without-text-encoder.cjs`;
+    expect(await runProgram(onlyCommonJs, program)).toBe("🔒\n");
   });
 
   it.each(ways)(
@@ -50,6 +58,12 @@ describe.each(builds)("$name", ({ folder }) => {
     expect(faults).toEqual([]);
     expect(hover(program, "ioredisNode").documentation).toContain("Creates a node of a Redlock");
   });
+});
+
+it.each(["redlatch", "@redlatch/testing"])("%s has the licences of what it bundles", (name) => {
+  const licences = readFileSync(join(consumer, "node_modules", name, "dist/licences.txt"), "utf8");
+  expect(licences).toMatch(/^@kayahr\/text-encoding .+\n\nMIT/m);
+  expect(licences).toMatch(/^@noble\/hashes .+\n\nThe MIT/m);
 });
 
 describe("deno check", () => {

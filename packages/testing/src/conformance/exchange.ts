@@ -1,5 +1,5 @@
 import type { Command, RedisNode } from "@redlatch/core";
-import { fromByteString } from "../redis/bytes.ts";
+import { decodeText } from "../redis/bytes.ts";
 
 /** The longest time that a working node may take, in milliseconds. A promise that is still pending then is a fault. */
 export const PATIENCE_MS = 10_000;
@@ -75,9 +75,7 @@ export function expectText(reply: unknown, what: string): string {
   if (typeof reply === "bigint" || Number.isSafeInteger(reply)) return String(reply);
   // In Jest, `instanceof` does not recognise the buffers of Node.js.
   if (Object.prototype.toString.call(reply) === "[object Uint8Array]")
-    return fromByteString(
-      Array.from(reply as Uint8Array, (byte) => String.fromCharCode(byte)).join(""),
-    );
+    return decodeText(reply as Uint8Array);
   throw new Error(`${what} gave ${shown(reply)}: neither text nor bytes nor a whole number`);
 }
 

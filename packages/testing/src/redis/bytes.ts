@@ -1,4 +1,5 @@
-import { decodeUtf8, encodeUtf8 } from "./utf8.ts";
+// Jest's jsdom lacks the global classes.
+import { TextDecoder, TextEncoder } from "@kayahr/text-encoding/no-encodings";
 
 /*
  * Redis strings are bytes. Inside the memory node a string is a "byte string": one UTF-16 unit per byte,
@@ -6,19 +7,31 @@ import { decodeUtf8, encodeUtf8 } from "./utf8.ts";
  * byte string, which makes both directions free for almost everything.
  */
 
-/** Converts text to a byte string (UTF-8). */
+const encoder = new TextEncoder();
+const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
+
+/** Converts text to a byte string (UTF-8). A lone surrogate becomes U+FFFD. */
 export function toByteString(text: string): string {
-  return isAscii(text) ? text : encodeUtf8(text);
+  return isAscii(text) ? text : fromBytes(encoder.encode(text));
 }
 
 /** Converts a byte string to text. Like in a driver, bytes that are not UTF-8 become U+FFFD. */
 export function fromByteString(bytes: string): string {
-  return isAscii(bytes) ? bytes : decodeUtf8(bytes);
+  return isAscii(bytes) ? bytes : decodeText(toBytes(bytes));
+}
+
+/** Converts UTF-8 to text. Like in a driver, a byte order mark stays. */
+export function decodeText(bytes: Uint8Array): string {
+  return decoder.decode(bytes);
 }
 
 /** Converts a byte string to bytes. */
 export function toBytes(bytes: string): Uint8Array {
-  return Uint8Array.from(bytes, (unit) => unit.charCodeAt(0));
+  return new Uint8Array(bytes.length).map((_, index) => bytes.charCodeAt(index));
+}
+
+function fromBytes(bytes: Uint8Array): string {
+  return bytes.reduce((text, byte) => text + String.fromCharCode(byte), "");
 }
 
 // For strings as short as keys and tokens, a loop is twice as fast as a regular expression. For the text of a

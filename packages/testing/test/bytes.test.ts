@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from "vitest";
-import { decodeUtf8, encodeUtf8 } from "../src/redis/utf8.ts";
+import { fromByteString, toByteString } from "../src/redis/bytes.ts";
 
-const toByteString = (bytes: Iterable<number>): string => String.fromCharCode(...bytes);
+const fromBytes = (bytes: Iterable<number>): string => String.fromCharCode(...bytes);
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -11,11 +11,11 @@ afterEach(() => {
 it("text is encoded as TextEncoder does it, and decoded again", () => {
   const borders = [0, 0x7f, 0x80, 0x7ff, 0x800, 0xd7ff, 0xe000, 0xfeff, 0xffff, 0x10000, 0x10ffff];
   for (const text of [...borders.map((border) => String.fromCodePoint(border)), "Zürich 🔒"]) {
-    const bytes = encodeUtf8(text);
-    expect(bytes).toBe(toByteString(new TextEncoder().encode(text)));
-    expect(decodeUtf8(bytes)).toBe(text);
+    const bytes = toByteString(text);
+    expect(bytes).toBe(fromBytes(new TextEncoder().encode(text)));
+    expect(fromByteString(bytes)).toBe(text);
   }
-  expect(encodeUtf8("a\ud800b")).toBe(encodeUtf8("a\ufffdb"));
+  expect(toByteString("a\ud800b")).toBe(toByteString("a\ufffdb"));
 });
 
 it("bytes that are no text are decoded as TextDecoder does it", () => {
@@ -26,7 +26,7 @@ it("bytes that are no text are decoded as TextDecoder does it", () => {
   ];
   for (let number = 0; number < kinds.length ** 4; number++) {
     const bytes = [12, 8, 4, 0].map((shift) => kinds[(number >> shift) & 0xf] as number);
-    const text = decodeUtf8(toByteString(bytes));
+    const text = fromByteString(fromBytes(bytes));
     if (text !== decoder.decode(Uint8Array.from(bytes))) expect.fail(`${bytes} became ${text}`);
   }
 });
