@@ -1,9 +1,3 @@
-declare const Buffer: { from(text: string): Uint8Array } | undefined;
-
-/** Jest's jsdom has no TextEncoder, and runtimes other than Node may have no Buffer. */
-const encodeUtf8 = (text: string): Uint8Array =>
-  typeof Buffer === "undefined" ? new TextEncoder().encode(text) : Buffer.from(text);
-
 const SLOT_COUNT = 16_384;
 const CRC_POLYNOMIAL = 0x1021;
 const CRC_TOP_BIT = 0x8000;
@@ -20,7 +14,8 @@ const hashedPart = (key: string): string => /^[^{]*\{([^}]+)\}/.exec(key)?.[1] ?
 /** Computes the slot of a key in a Redis Cluster, by CRC16 (XMODEM). */
 export function computeHashSlot(key: string): number {
   let crc = 0;
-  for (const byte of encodeUtf8(hashedPart(key))) {
+  // A shared encoder would keep the adapters from loading in Jest's jsdom, which has none.
+  for (const byte of new TextEncoder().encode(hashedPart(key))) {
     crc ^= byte << 8;
     for (let bit = 0; bit < 8; bit++)
       crc = crc & CRC_TOP_BIT ? (crc << 1) ^ CRC_POLYNOMIAL : crc << 1;
@@ -34,19 +29,35 @@ export function computeHashSlot(key: string): number {
  * @param prefix - What the client puts before both.
  */
 export function colocate(key: string, lockKey: string, prefix = ""): string {
-  const hashed = hashedPart(prefix + lockKey);
-  if (hashedPart(prefix + key) === hashed) return key;
-  const slot = computeHashSlot(prefix + lockKey);
-  if (computeHashSlot(prefix + key) === slot) return key;
+  if (hashedPart(prefix + key) === hashedPart(prefix + lockKey)) return key;
+  if (computeHashSlot(prefix + key) === computeHashSlot(prefix + lockKey)) return key;
+  return renameIntoSlot(key, lockKey, prefix);
+}
+
+/**
+ * Names a key that only this process uses, in the slot of `lockKey`. Clients without Cluster support also need that,
+ * because a service may have shards behind one address. It computes a slot only if stray braces rule out a hash tag, so
+ * that these clients work without TextEncoder, as in Jest's jsdom.
+ *
+ * @param prefix - What the client puts before both.
+ */
+export function nameTemporaryKey(lockKey: string, suffix: string, prefix = ""): string {
+  const key = `${lockKey}:${suffix}`;
+  if (hashedPart(prefix + key) === hashedPart(prefix + lockKey)) return key;
+  return renameIntoSlot(key, lockKey, prefix);
+}
+
+function renameIntoSlot(key: string, lockKey: string, prefix: string): string {
   const name = key.replace(/[%{}]/g, encodeURIComponent);
   if (!prefix.includes("{")) {
+    const hashed = hashedPart(prefix + lockKey);
     // A tag cannot contain `}`, so a number of the same slot takes its place.
-    const tag = hashed.includes("}") ? findTag(slot) : hashed;
+    const tag = hashed.includes("}") ? findTag(computeHashSlot(prefix + lockKey)) : hashed;
     return `${name}{${tag}}`;
   }
   // After an unclosed `{` or a `{}`, no tag of ours counts. A CRC is linear, so a suffix can make up the difference.
-  const difference = slot ^ computeHashSlot(`${prefix}${name}%${"\0".repeat(SUFFIX_DIGITS)}`);
-  return `${name}%${findSuffix(difference)}`;
+  const padded = `${prefix}${name}%${"\0".repeat(SUFFIX_DIGITS)}`;
+  return `${name}%${findSuffix(computeHashSlot(prefix + lockKey) ^ computeHashSlot(padded))}`;
 }
 
 /** Returns a function that finds the smallest number of a slot, padded to `digits`. It hashes each number once. */

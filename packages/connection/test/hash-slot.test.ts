@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { colocate, computeHashSlot } from "../src/index.ts";
+import { colocate, computeHashSlot, nameTemporaryKey } from "../src/hash-slot.ts";
 
 it.each([
   // The check value of CRC16 in the specification of Redis Cluster.
@@ -17,14 +17,28 @@ it.each([
   expect(computeHashSlot(key)).toBe(slot);
 });
 
-it.each(["Buffer", "TextEncoder"])(
-  "a slot is computed from UTF-8 in a runtime without %s",
-  (name) => {
+it.each(["", "shop:", "{shop}:", "{", "{}", "}", "a{b"])(
+  "behind the prefix '%s', a temporary key is in the slot of its lock",
+  (prefix) => {
+    for (const lockKey of ["a", "{a}b", "}a", "a}", "{a", "{}", "ü%"]) {
+      const key = nameTemporaryKey(lockKey, "1-2", prefix);
+      expect(key).toContain(":1-2");
+      expect(computeHashSlot(prefix + key), lockKey).toBe(computeHashSlot(prefix + lockKey));
+    }
+  },
+);
+
+it.each([
+  ["ü", "", "ü:1{ü}"],
+  ["a", "shop:", "a:1{shop:a}"],
+  ["a", "{shop}:", "a:1"],
+  ["{a}b", "", "{a}b:1"],
+])(
+  "a temporary key beside '%s' with the prefix '%s' needs no TextEncoder",
+  (lockKey, prefix, name) => {
     onTestFinished(() => void vi.unstubAllGlobals());
-    vi.stubGlobal(name, undefined);
-    const slot = computeHashSlot("ü€");
-    vi.unstubAllGlobals();
-    expect(slot).toBe(9_284);
+    vi.stubGlobal("TextEncoder", undefined);
+    expect(nameTemporaryKey(lockKey, "1", prefix)).toBe(name);
   },
 );
 

@@ -1,8 +1,9 @@
+import { TextDecoder, TextEncoder } from "node:util";
 import { runInNewContext } from "node:vm";
 import type { RedisNode } from "@redlatch/core";
-import { startServers } from "@redlatch/test-servers";
+import { startCluster, startServers } from "@redlatch/test-servers";
 import { Redis as Upstash } from "@upstash/redis";
-import { Redis } from "ioredis";
+import { Cluster, Redis } from "ioredis";
 import { createClient } from "redis";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { CALLS, type CallName, compete, loadCopy } from "./memory/every-kind.ts";
@@ -46,6 +47,11 @@ function imitateJsdom(): void {
   vi.resetModules();
 }
 
+/** Adds what docs/reference/limits.md tells users to add. Call it after `imitateJsdom`. */
+function addPolyfills(): void {
+  Object.assign(globalThis, { TextDecoder, TextEncoder });
+}
+
 /** In Jest, a driver's buffers come from another realm. */
 const OtherBytes: typeof Uint8Array = runInNewContext("Uint8Array");
 
@@ -70,17 +76,34 @@ it("every kind of lock sends the same commands and ends in the same way in jsdom
   expect(await competeForAll()).toEqual(expected);
 });
 
-it("once reads replies of bytes and limits the bytes of a value in jsdom", async () => {
+it("names, owners and values that are not ASCII work with a memory node in jsdom", async () => {
   imitateJsdom();
   const { once, Redlock } = await loadCopy();
   const { memoryNode, virtualClock } = await import("@redlatch/testing");
   const clock = virtualClock();
-  const redlock = new Redlock([replyWithBytes(memoryNode({ clock }))], { clock });
+  const redlock = new Redlock([memoryNode({ clock })], { clock });
+  const text = "\ufeff100% Zürich 🔒 \ud800";
+  const { holder } = await clock.runUntil(
+    redlock.using(text, { owner: text }, () => redlock.inspect(text)),
+  );
+  expect(holder?.owner).toBe("\ufeff100% Zürich 🔒 \ufffd");
   const run = (key: string, value: string) =>
     clock.runUntil(once(redlock, key, { keepMs: 1_000 }, () => value));
-  await run("a", "100% Zürich 🔒");
-  expect(await run("a", "")).toEqual({ ran: false, value: "100% Zürich 🔒" });
+  await run(text, text);
+  expect(await run(text, "")).toEqual({ ran: false, value: text });
   await expect(run("b", "%é".repeat(90_000))).rejects.toThrow("it has 270012 bytes");
+});
+
+it("a driver that returns bytes works in jsdom with the polyfills", async () => {
+  imitateJsdom();
+  addPolyfills();
+  const { once, Redlock } = await loadCopy();
+  const { memoryNode, virtualClock } = await import("@redlatch/testing");
+  const clock = virtualClock();
+  const redlock = new Redlock([replyWithBytes(memoryNode({ clock }))], { clock });
+  const run = (value: string) => clock.runUntil(once(redlock, "a", { keepMs: 1_000 }, () => value));
+  await run("100% Zürich 🔒");
+  expect(await run("")).toEqual({ ran: false, value: "100% Zürich 🔒" });
 });
 
 it("the conformance cases count and decode bytes in jsdom", async () => {
@@ -91,15 +114,44 @@ it("the conformance cases count and decode bytes in jsdom", async () => {
   await textCase.run(replyWithBytes(memoryNode()));
 });
 
-it("the adapters load, name their nodes and place keys in jsdom", async () => {
+it("the adapters load and name their nodes in jsdom", async () => {
   const upstash = new Upstash({ url: "https://db.test", token: "token" });
   imitateJsdom();
   const { nodeRedisNode } = await import("@redlatch/redis");
   const { upstashNode } = await import("@redlatch/upstash");
-  const { computeHashSlot } = await import("../../../packages/connection/src/hash-slot.ts");
   expect(nodeRedisNode(createClient({ url: "redis://127.0.0.1:1" })).name).toBe("127.0.0.1:1");
   expect(upstashNode(upstash).name).toBe("db.test");
-  expect(computeHashSlot("123456789")).toBe(0x31c3);
+});
+
+it("a Cluster grants a lock with a fencing token in jsdom with the polyfills", async () => {
+  const pool = await startCluster();
+  onTestFinished(() => pool.stop());
+  imitateJsdom();
+  addPolyfills();
+  const { Redlock } = await loadCopy();
+  const { ioredisNode } = await import("@redlatch/ioredis");
+  const client = new Cluster([pool.servers[0]!.url], { keyPrefix: "café:" });
+  onTestFinished(() => client.disconnect());
+  const redlock = new Redlock([ioredisNode(client, { timeoutMs: 5_000 })], { fencing: true });
+  const lease = await redlock.acquire("Zürich 🔒}", { ttlMs: 30_000 });
+  expect(lease.fencingToken).toBeGreaterThan(0);
+  await lease.release();
+  await redlock.close();
+});
+
+it("the reply of a server that cannot store locks is the cause of the error in jsdom", async () => {
+  const pool = await startServers(1);
+  onTestFinished(() => pool.stop());
+  const [server] = pool.servers;
+  await server!.command("CONFIG", "SET", "min-replicas-to-write", "1");
+  imitateJsdom();
+  const { Redlock } = await loadCopy();
+  const { ioredisNode } = await import("@redlatch/ioredis");
+  const client = new Redis(server!.url);
+  onTestFinished(() => client.disconnect());
+  const redlock = new Redlock([ioredisNode(client, { timeoutMs: 5_000 })]);
+  await expect(redlock.acquire("a", { ttlMs: 30_000, waitMs: 0 })).rejects.toThrow("NOREPLICAS");
+  await redlock.close({ graceMs: 0 });
 });
 
 it("a process waits for a busy lock through ioredis in jsdom, also with minReplicas", async () => {

@@ -1,4 +1,4 @@
-import { colocate } from "../hash-slot.ts";
+import { nameTemporaryKey } from "../hash-slot.ts";
 import { TRY_WRITE } from "../lua/scripts.generated.ts";
 import type { OwnConnection } from "../own-connection.ts";
 import { randomSuffix } from "../runtime/random.ts";
@@ -24,7 +24,7 @@ export function raceSilence(current: OwnConnection | undefined): Trial {
 
 /** A new connection passes if it accepts a write in the slot of `key`. With `minReplicas`, that includes the WAIT. */
 export function tryWrite(key: string, keyPrefix: string | undefined): Trial {
-  const testKey = colocate(`${key}:${randomSuffix()}`, key, keyPrefix);
+  const testKey = nameTemporaryKey(key, randomSuffix(), keyPrefix);
   return (candidate) =>
     candidate.driver.send(["EVAL", TRY_WRITE.lua, "1", testKey], testKey).then(
       () => true,

@@ -7,7 +7,7 @@ import {
 } from "@redlatch/core/internal";
 import type { Master } from "../driver.ts";
 import { notReplicated } from "../errors.ts";
-import { colocate, computeHashSlot } from "../hash-slot.ts";
+import { computeHashSlot, nameTemporaryKey } from "../hash-slot.ts";
 import { afterThisTick } from "../runtime/next-tick.ts";
 import { randomSuffix } from "../runtime/random.ts";
 import type { Replication } from "./replication.ts";
@@ -81,7 +81,7 @@ export class Acknowledgements {
     const { minReplicas, waitTimeoutMs } = this.#replication;
     // WAIT covers the master's data up to this connection's last write, but a script may have only read what another
     // connection has written. A write of our own makes it cover everything.
-    const marker = colocate(`${key}:${this.#suffix}`, key, this.#keyPrefix);
+    const marker = nameTemporaryKey(key, this.#suffix, this.#keyPrefix);
     // WAIT blocks the connection even if the write is refused.
     const [write, wait] = await Promise.allSettled([
       this.#master.send(["SET", marker, "", "PX", "1"], marker),
