@@ -1,8 +1,10 @@
 import { defineConfig } from "tsup";
-import { base } from "../../tsup.base.ts";
+import { base, withLicences } from "../../tsup.base.ts";
 
 export default defineConfig({
   ...base,
+  // As a dependency, @exodus/bytes would load many files at each start, and its manifest asks for Node 20.19.
+  ...withLicences,
   entry: ["src/main.ts"],
   format: ["esm"],
   dts: false,

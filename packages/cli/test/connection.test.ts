@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { rootCertificates } from "node:tls";
 import { afterAll, expect, it } from "vitest";
 import { findAddresses } from "../src/connection/find-addresses.ts";
 import { readLockSettings } from "../src/connection/lock-settings.ts";
+import { readTlsOptions } from "../src/connection/tls.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "redlatch-nodes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -85,9 +87,31 @@ it.each([
   "redis://a\rredis://b",
   '"redis://a", # east, rack 2\n"redis://b" # west',
   Buffer.from("\ufeffredis://a\r\nredis://b", "utf16le"),
-  Buffer.from("redis://a\nredis://b", "utf16le").swap16(),
+  Buffer.from("\ufeffredis://a\nredis://b", "utf16le").swap16(),
 ])("a file of servers is read as editors save it (%#)", (contents) => {
   expect(findNodeUrls({ nodesFile: nodesFile(contents) }, {})).toEqual(["redis://a", "redis://b"]);
+});
+
+it.each([
+  ["UTF-16LE without a byte order mark", Buffer.from("redis://a\nredis://b", "utf16le")],
+  ["UTF-16BE without a byte order mark", Buffer.from("redis://a\nredis://b", "utf16le").swap16()],
+  // As `>>` of Windows PowerShell appends to a file in UTF-8. The comment would hide the second server.
+  [
+    "two encodings",
+    Buffer.concat([Buffer.from("redis://a # "), Buffer.from("redis://b", "utf16le")]),
+  ],
+])("a file of servers in %s is refused with advice", (_, contents) => {
+  expect(() => findAddresses({ nodesFile: nodesFile(contents) }, {})).toThrow(
+    /^--nodes-file: .+ contains null bytes: save it as UTF-8, or as UTF-16 with a byte order mark$/,
+  );
+});
+
+it("a PEM file in UTF-16 is read only with a byte order mark", () => {
+  const [pem] = rootCertificates;
+  const read = (text: string) =>
+    readTlsOptions({ cacert: nodesFile(Buffer.from(text, "utf16le")) }, []);
+  expect(read(`\ufeff${pem}`)?.ca).toBe(pem);
+  expect(() => read(`${pem}`)).toThrow(/^--cacert: .+ is not in PEM format.+ byte order mark$/);
 });
 
 it.each(['"app:"', "app:\r", " app:", "app: # ours"])("the key prefix %j is refused", (prefix) => {

@@ -3,7 +3,7 @@ import { UsageError } from "../errors/usage-error.ts";
 import type { Environment } from "../terminal/terminal.ts";
 import type { Address } from "./address.ts";
 import { parseAddressList, withoutComments } from "./address-list.ts";
-import { readTextFile } from "./read-text-file.ts";
+import { ENCODINGS, readTextFile } from "./read-text-file.ts";
 import type { TlsOptions } from "./tls.ts";
 
 /** The options that say where the servers are. */
@@ -82,7 +82,10 @@ function withToken(address: Address, environment: Environment, isOnly: boolean):
 }
 
 function readNodesFile(file: string): string {
-  const lines = withoutComments(readTextFile("--nodes-file", file)).split("\n");
+  const text = readTextFile("--nodes-file", file);
+  if (text.includes("\0"))
+    throw new UsageError(`--nodes-file: ${file} contains null bytes: save it as ${ENCODINGS}`);
+  const lines = withoutComments(text).split("\n");
   const addresses = lines
     .map((line) => line.trim().replace(/,$/, ""))
     .filter((line) => line !== "");

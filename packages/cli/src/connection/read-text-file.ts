@@ -1,12 +1,16 @@
 import { closeSync, openSync, readSync } from "node:fs";
+import { legacyHookDecode } from "@exodus/bytes/encoding-lite.js";
 import { UsageError } from "../errors/usage-error.ts";
 
 /** Far more than a list of servers needs. The bundle of all public CAs has about 0.2 MiB. */
 const LARGEST_MIB = 4;
 const LARGEST_BYTES = LARGEST_MIB * 1_024 * 1_024;
 
+/** The encodings that `readTextFile` reads, for error messages. */
+export const ENCODINGS = "UTF-8, or as UTF-16 with a byte order mark";
+
 /**
- * Reads the file of an option, in UTF-8 or UTF-16.
+ * Reads the file of an option, in UTF-8, or in UTF-16 with a byte order mark, as PowerShell saves it.
  *
  * @throws UsageError if it cannot be read, or is too large.
  */
@@ -26,14 +30,7 @@ export function readTextFile(option: string, file: string): string {
     throw new UsageError(
       `${option}: ${file} is larger than the limit of ${LARGEST_MIB} MiB: check that it is the right file`,
     );
-  const [first, second] = bytes;
-  const encoding =
-    first === 0xfe || first === 0
-      ? "utf-16be"
-      : first === 0xff || second === 0
-        ? "utf-16le"
-        : "utf-8";
-  return new TextDecoder(encoding).decode(bytes);
+  return legacyHookDecode(bytes);
 }
 
 /** Reads up to `limit` bytes. The size of a pipe or a device is not known before. */

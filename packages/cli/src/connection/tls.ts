@@ -1,7 +1,7 @@
 import { type ConnectionOptions, createSecureContext } from "node:tls";
 import { UsageError } from "../errors/usage-error.ts";
 import type { Address } from "./address.ts";
-import { readTextFile } from "./read-text-file.ts";
+import { ENCODINGS, readTextFile } from "./read-text-file.ts";
 
 /** The flags for TLS, named as in redis-cli. */
 export interface TlsOptions {
@@ -41,5 +41,7 @@ function readPem(option: string, file: string | undefined): string | undefined {
   if (file === undefined) return undefined;
   const text = readTextFile(option, file);
   if (text.includes("-----BEGIN ")) return text;
-  throw new UsageError(`${option}: ${file} is not in PEM format`);
+  throw new UsageError(
+    `${option}: ${file} is not in PEM format, or is not encoded as ${ENCODINGS}`,
+  );
 }
