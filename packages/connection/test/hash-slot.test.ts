@@ -17,6 +17,14 @@ it.each([
   expect(computeHashSlot(key)).toBe(slot);
 });
 
+it("a slot does not depend on the length of the key that was hashed before", () => {
+  // Leading zeros do not change a CRC.
+  const keys = ["ü€", `${"\0".repeat(1_000)}ü€`, "ü€"];
+  expect(keys.map(computeHashSlot)).toEqual([9_284, 9_284, 9_284]);
+  const euros = "€".repeat(2_000);
+  expect(computeHashSlot(euros)).toBe(computeHashSlot("\0".repeat(10_000) + euros));
+});
+
 it.each(["", "shop:", "{shop}:", "{", "{}", "}", "a{b"])(
   "behind the prefix '%s', a temporary key is in the slot of its lock",
   (prefix) => {
