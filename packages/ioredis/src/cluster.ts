@@ -44,13 +44,13 @@ export function routeCluster(
 export function watchDatabase(cluster: Driver, name: string): void {
   const database = cluster.options.redisOptions?.db;
   if (!database) return;
-  const warnIfRejected = (error: DriverError): void => {
+  const warnIfRefused = (error: DriverError): void => {
     // If the Cluster has no databases, all its clients lock in database 0.
     if (isSelectRefused(error) && !hasNoDatabases(error))
       warnOfRefusedDatabase(name, database, error);
   };
   // Before 5.11.1, ioredis does not pass these errors on as "node error".
-  cluster.on("+node", (node) => node.on("error", warnIfRejected));
+  cluster.on("+node", (node) => node.on("error", warnIfRefused));
 }
 
 const send = (driver: Driver, command: Command): Promise<unknown> =>
