@@ -4,7 +4,7 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
-pnpmfileChecksum: sha256-t2BpwVCX38I9OGRHOLX8LHptmWb2LPhnHsTn4eSPFmI=
+pnpmfileChecksum: sha256-iTsy+RkLlE04jGD0yYtwYaASMcZ74rMVooCUihPt5BY=
 
 importers:
 

@@ -5,6 +5,8 @@ packages:
   - benchmarks
   - tests/*
   - scripts
+# Not in an `.npmrc`: `npm install` must also work on Node 20.0, although libraries that the build only bundles ask for more.
+engineStrict: true
 onlyBuiltDependencies:
   - "@biomejs/biome"
   - esbuild

@@ -2,8 +2,8 @@ import { VERSION } from "@redlatch/core/internal";
 
 /**
  * Returns a value that exists once for each `owner` and name. It is a hidden property of the owner, because a hot reload
- * would forget a WeakMap, and with it the open connections. Each version has its own values, whose members
- * another version may not know.
+ * would forget a WeakMap, and with it the open connections. Each version has its own values, because their members
+ * can differ.
  */
 export function attach<Value>(owner: object, name: string, create: () => Value): Value {
   const key = Symbol.for(`redlatch@${VERSION}.${name}`);
