@@ -79,6 +79,6 @@ export class RedlockState {
 export function getRedlockState(redlock: unknown): RedlockState {
   const state: RedlockState | undefined = Object(redlock)["~state"]?.();
   if (!state) throw new TypeError(`the first argument must be a Redlock, got ${typeof redlock}`);
-  checkVersion("Redlock", state);
+  checkVersion("Redlock", state.version);
   return state;
 }

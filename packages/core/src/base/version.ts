@@ -2,12 +2,13 @@
 export const VERSION = "0.7.13";
 
 /**
- * Refuses the state of an object that another version has created. Internal members change between versions, and a
+ * Refuses an object that another version has created. Internal members change between versions, and a
  * missing one could change behaviour without any error.
  *
  * @param name - What the user calls the object.
+ * @param version - Undefined if the object is too old to say.
  */
-export function checkVersion(name: string, { version }: { readonly version?: string }): void {
+export function checkVersion(name: string, version: string | undefined): void {
   if (version === VERSION) return;
   const other = version === undefined ? "an earlier version" : `version ${version}`;
   throw new TypeError(

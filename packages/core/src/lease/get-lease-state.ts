@@ -7,7 +7,7 @@ import type { LeaseState } from "./lease-state.ts";
  * @throws TypeError if the lease comes from another version.
  */
 export function getLeaseState(lease: object): LeaseState {
-  const state = (lease as { "~state"(): LeaseState })["~state"]();
-  checkVersion("lease", state);
-  return state;
+  const state: LeaseState | undefined = Object(lease)["~leaseState"]?.();
+  checkVersion("lease", state?.version);
+  return state as LeaseState;
 }

@@ -12,6 +12,9 @@ import { parseLineVote, type Visit, visitOptions } from "./visit.ts";
 /** How many rejected or moving lines are remembered. Forgetting them costs a command each. */
 const MOST_REMEMBERED = 1_000;
 
+/** It is odd, so the first letters of a token count as much as the last ones. */
+const FOLDING_FACTOR = 31;
+
 let isolatedCalls = 0;
 
 /** Four characters that grow with each call. They keep isolated calls in order that draw the same ticket. */
@@ -37,7 +40,8 @@ export class Lines {
 
   /** What the lines call this process. It is derived from the first token that waits. */
   identify(token: string): string {
-    this.#processId ??= this.#number + drawHexDigits(token, PROCESS_ID_WIDTH - this.#number.length);
+    this.#processId ??=
+      this.#number + foldToHexDigits(token, PROCESS_ID_WIDTH - this.#number.length);
     return this.#processId;
   }
 
@@ -85,12 +89,13 @@ export class Lines {
 }
 
 /**
- * Takes random digits from a token. `Random.uniform` would not do, because it gives the same numbers in restored copies
- * of a virtual machine, and is often a constant in tests.
+ * Folds a random token into at most 12 digits, which keeps the arithmetic exact. `Random.uniform` would not do, because
+ * it gives the same numbers in restored copies of a virtual machine, and is often a constant in tests.
  */
-function drawHexDigits(token: string, count: number): string {
+function foldToHexDigits(token: string, count: number): string {
   let number = 0;
-  for (const letter of token) number = (number * 31 + letter.charCodeAt(0)) % 16 ** count;
+  for (const letter of token)
+    number = (number * FOLDING_FACTOR + letter.charCodeAt(0)) % 16 ** count;
   return number.toString(16).padStart(count, "0");
 }
 
