@@ -7,12 +7,7 @@ import {
   type UsingOptions,
   type Work,
 } from "@redlatch/core";
-import {
-  getRedlockState,
-  type RedlockState,
-  readWorkArguments,
-  type WorkArguments,
-} from "@redlatch/core/internal";
+import { getRedlockState, readWorkArguments, type WorkArguments } from "@redlatch/core/internal";
 import { type Context, findHold, inherit } from "./context.ts";
 import { Hold } from "./hold.ts";
 import {
@@ -34,11 +29,6 @@ export type ReentrantRedlock<Fencing extends boolean = boolean> = Pick<
 
 type Resources = string | readonly string[];
 type Arguments = WorkArguments<Work<unknown>>;
-
-/** The Redlock keeps its nested calls, so that all copies of this package and every Proxy find the same ones. */
-interface Host extends RedlockState {
-  reentrant?: Reentrant;
-}
 
 /** A call, with its resources divided into those that its caller holds and the others. */
 interface Call {
@@ -72,9 +62,9 @@ const NO_HOLDS: Context = new Map();
 export function reentrant<Fencing extends boolean>(
   redlock: Redlock<Fencing>,
 ): ReentrantRedlock<Fencing> {
-  const host: Host = getRedlockState(redlock);
-  host.reentrant ??= new Reentrant();
-  const instance = host.reentrant;
+  const state = getRedlockState(redlock);
+  state.reentrant ??= new Reentrant();
+  const instance = state.reentrant as Reentrant;
   return {
     using: async (resource: Resources, ...args: Arguments) =>
       ((await instance.call(redlock, resource, args, false)) as { value: unknown }).value,

@@ -25,6 +25,8 @@ export class RedlockState {
   readonly events: RedlockEventEmitter = new RedlockEventEmitter();
   /** A call gets its engine from `openEngine`. */
   readonly engine: Engine;
+  /** The nested calls. `@redlatch/reentrant` keeps them here, so that its copies and every Proxy find the same ones. */
+  reentrant: unknown;
   #closing: Promise<void> | undefined;
 
   constructor(nodes: readonly RedisNode[], options: RedlockOptions) {

@@ -12,7 +12,7 @@ import { parseLineVote, type Visit, visitOptions } from "./visit.ts";
 /** How many rejected or moving lines are remembered. Forgetting them costs a command each. */
 const MOST_REMEMBERED = 1_000;
 
-/** It is odd, so the first letters of a token count as much as the last ones. */
+/** The factor is odd, because an even one would shift the first letters of a token out of the result. */
 const FOLDING_FACTOR = 31;
 
 let isolatedCalls = 0;
