@@ -5,6 +5,7 @@ export const CORE_SETTINGS: Settings = resolveOptions({
   keyPrefix: "",
   // Those packages have no timeout. Wait as long as the lock would be valid.
   nodeTimeoutMs: Infinity,
+  autoExtend: false,
   maxHoldMs: Infinity,
   // The value of a lock's keys is known to programs, and another process may have taken them over.
   keepLostKeys: true,

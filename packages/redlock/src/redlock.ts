@@ -1,10 +1,10 @@
 import { EventEmitter } from "node:events";
 import {
+  describeLazyValue,
   lossReason,
   QuorumUnreachableError,
   removePassword,
   type Tally,
-  warnOfLazyValue,
 } from "@redlatch/core/internal";
 import {
   type CallScript,
@@ -233,7 +233,9 @@ export class Redlock extends EventEmitter {
     try {
       const value = await routine(renewal.signal);
       const holding = Lock.findHolding(lock);
-      if (holding) warnOfLazyValue(holding.servers.nodeGroup.warnings, value, holding.keys);
+      // The original accepts such a value, so this is no error.
+      const mistake = holding && describeLazyValue(value, holding.keys);
+      if (mistake) holding.servers.nodeGroup.warnings.print("lazy value", mistake);
       return value;
     } catch (error) {
       if (renewal.signal.aborted) Lock.findHolding(lock)?.acknowledgeLoss();

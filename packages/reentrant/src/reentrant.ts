@@ -7,16 +7,22 @@ import {
   type UsingOptions,
   type Work,
 } from "@redlatch/core";
-import { getRedlockState, readWorkArguments, type WorkArguments } from "@redlatch/core/internal";
+import {
+  getRedlockState,
+  readWorkArguments,
+  refuseLazyValue,
+  type WorkArguments,
+} from "@redlatch/core/internal";
 import { type Context, findHold, inherit } from "./context.ts";
 import { Hold } from "./hold.ts";
 import {
   assertAllHeld,
+  countSignalReads,
+  findError,
   noteThrown,
-  passOnWatching,
+  passOnSignalReads,
   peekRemainingMs,
   peekSignal,
-  warnIfLazy,
 } from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
 import { anySignal, throwIfAborted } from "./signals.ts";
@@ -115,12 +121,15 @@ class Reentrant {
       if (isTry) return { ran: false, remainingMs };
       throw new ResourceHeldError([...held.keys()], [], { remainingMs });
     }
+    const earlierReads = leases.map(countSignalReads);
     try {
       const result: TryUsingResult<unknown> =
         others.length === 0
           ? { ran: true, value: await this.#run(call, firstLease) }
           : await this.#acquire(call, { ...options, signal: combineSignals(signal, leases) });
-      if (onLost === "throw") assertAllHeld(leases);
+      const error = onLost === "throw" ? findError(leases, earlierReads) : undefined;
+      // Other calls throw the same error, but not with this value.
+      if (error) throw error.copy().withValue(result.ran ? result.value : undefined);
       return result;
     } catch (error) {
       noteThrown(error, leases);
@@ -137,7 +146,7 @@ class Reentrant {
       try {
         return await this.#run(call, lease);
       } finally {
-        passOnWatching(lease, getLeases(held));
+        passOnSignalReads(lease, getLeases(held));
       }
     };
     if (isTry) return redlock.tryUsing(others, options, run);
@@ -154,7 +163,7 @@ class Reentrant {
     const context = new Map([...inherit(this.#contexts.getStore() ?? NO_HOLDS), ...holds]);
     try {
       const value = await this.#contexts.run(context, work, lease);
-      warnIfLazy(lease, value, holds.keys());
+      refuseLazyValue(value, holds.keys());
       return value;
     } finally {
       scope.end();

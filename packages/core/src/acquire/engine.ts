@@ -61,7 +61,8 @@ export async function closeEngine(
   for (const wait of activeWaits.toArray()) wait.stop(new RedlockClosedError());
   const finished = Promise.all([runningWork.wait(), waitForLeases && leaseCount.wait()]);
   if (drain) await atMost(clock, graceMs, finished);
-  for (const lease of leases.toArray()) lease.abort(new RedlockClosedError(lease.resources));
+  for (const { notice, resources } of leases.toArray())
+    notice.interrupt(new RedlockClosedError(resources));
   await atMost(clock, drain ? roundTimeoutMs(nodes, settings) : graceMs, finished);
   const ended = background.close();
   // This cancels their timers, because a closed Redlock starts no new ones.

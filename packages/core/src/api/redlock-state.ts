@@ -1,11 +1,11 @@
 import { closeEngine, createEngine, type Engine, isolateCalls } from "../acquire/engine.ts";
 import { RedlockClosedError } from "../base/errors.ts";
 import { RedlockEventEmitter } from "../base/events.ts";
+import { refuseBuiltInOptions } from "../base/mistakes.ts";
 import type { RedlockOptions, UsingOptions } from "../base/options.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import { resolveOptions, type Settings } from "../base/settings.ts";
 import { checkVersion, VERSION } from "../base/version.ts";
-import { warnOfBuiltInOptions } from "../base/warnings.ts";
 import { createNodeGroup } from "../nodes/node-group.ts";
 import { createDeferred } from "../runtime/deferred.ts";
 
@@ -30,10 +30,10 @@ export class RedlockState {
   #closing: Promise<void> | undefined;
 
   constructor(nodes: readonly RedisNode[], options: RedlockOptions) {
+    refuseBuiltInOptions(options);
     this.settings = resolveOptions(options);
     this.usingSettings = { ...this.settings, autoExtend: options.autoExtend ?? true };
     this.engine = createEngine(createNodeGroup([...nodes], this.settings.clock, this.events));
-    warnOfBuiltInOptions(this.engine.nodeGroup.warnings, options);
   }
 
   /**
@@ -55,9 +55,8 @@ export class RedlockState {
   /** Checks the options of a call, and takes the others from `defaults`. */
   resolve(options: UsingOptions | undefined, defaults: Settings = this.settings): Settings {
     if (options === undefined) return defaults;
-    const settings = resolveOptions(options, defaults);
-    warnOfBuiltInOptions(this.engine.nodeGroup.warnings, options);
-    return settings;
+    refuseBuiltInOptions(options);
+    return resolveOptions(options, defaults);
   }
 
   /** A second call waits for the first. */

@@ -58,7 +58,7 @@ export interface RedlockEvents {
   released: {
     readonly resources: readonly string[];
     readonly outcome: ReleaseOutcome;
-    /** What the nodes have answered so far. Empty if the next task of this process reuses the keys. */
+    /** What the nodes have answered so far. If the next task reuses the keys, they have only confirmed them. */
     readonly votes: readonly Vote[];
   };
   /** A lease was handed over to another process. */
@@ -87,8 +87,8 @@ export interface RedlockEvents {
     readonly ahead: number;
   };
   /**
-   * A lease was garbage-collected without being released, and will expire. Emitted only if the lease has `autoExtend`,
-   * or if this event had a listener when the lease was acquired.
+   * A lease was garbage-collected without being released, and will expire. If the lease is extended automatically, the
+   * event comes after its first extension. Otherwise it needs a listener at the time of the acquisition.
    */
   unreleased: { readonly resources: readonly string[] };
   /** A node failed or a lease was lost. Combines `nodeFailed` and `lost` as an Error that you can log. */

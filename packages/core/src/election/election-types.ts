@@ -43,6 +43,13 @@ export interface RunOptions {
    * @defaultValue false
    */
   readonly once?: boolean | undefined;
+  /**
+   * With `once`, `"throw"` makes `run` throw a LeaseLostError if the term was lost. `"return"` turns that off, and also
+   * the warning of a lost term.
+   *
+   * @defaultValue the Redlock's option, or else "throw"
+   */
+  readonly onLost?: "return" | "throw" | undefined;
 }
 
 /** All events of an election, and what their listeners receive. */

@@ -1,4 +1,4 @@
-import { LeaseLostError } from "../base/errors.ts";
+import { LeaseLostError, type RedlockError } from "../base/errors.ts";
 import { laterBy, laterDeadline, remainingMs } from "../base/validity.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
@@ -50,13 +50,14 @@ export class QuorumLeaderTerm implements LeaderTerm {
   }
 
   abort(reason?: unknown): void {
-    this.#leaseState.abort(reason);
+    this.#leaseState.notice.abort(reason);
   }
 
-  leave(): Promise<unknown> {
+  async leave(): Promise<RedlockError | undefined> {
     this.#renewal.stop();
     this.#writeRecord(0);
-    return this.#leaseState.release();
+    await this.#leaseState.release();
+    return this.#leaseState.notice.loss;
   }
 
   /** Aborts the work if the leader has not renewed in time. The lease is still renewed while that work ends. */

@@ -45,7 +45,7 @@ export abstract class BaseLease implements ExtendedLease {
     this.keepsKeysAtDeadline = settings.keepLostKeys;
     this.#deadline = lock.deadline;
     this.extender = new Extender(this, leftMs);
-    this.notice = new LossNotice(this.nodeGroup, resources);
+    this.notice = new LossNotice(this.nodeGroup, resources, settings.onLost);
   }
 
   get deadline(): Instant {
@@ -74,11 +74,8 @@ export abstract class BaseLease implements ExtendedLease {
   notHeldError(): RedlockError {
     const { loss } = this.notice;
     this.notice.showEnd();
+    this.notice.noteThrown(loss);
     return loss ? setCallerStack(loss) : new LeaseLostError(this.resources, this.state);
-  }
-
-  abort(reason: unknown): void {
-    this.notice.abort(reason);
   }
 
   /**

@@ -2,7 +2,7 @@ import { checkVersion } from "../base/version.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /**
- * The only way for another package into a lease. Its checks do not count as the program watching the lease.
+ * The only way for another package into a lease.
  *
  * @throws TypeError if the lease comes from another version.
  */

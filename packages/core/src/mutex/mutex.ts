@@ -2,6 +2,7 @@ import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import {
   MUTEX_ACQUIRE,
+  MUTEX_CHECK,
   MUTEX_EXTEND,
   MUTEX_READ,
   MUTEX_RELEASE,
@@ -46,5 +47,9 @@ export class MutexPrimitive implements Primitive {
 
   read(node: RedisNode, contents: Contents): ScriptCommand {
     return buildWithFences(MUTEX_READ, this.#keys, node, contents, 0);
+  }
+
+  check({ value }: Contents): ScriptCommand {
+    return { script: MUTEX_CHECK, keys: this.#keys, args: [value] };
   }
 }

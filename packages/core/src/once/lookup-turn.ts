@@ -49,7 +49,7 @@ export class LookupTurn extends Turn {
     super.end();
   }
 
-  override release(lease: EndedLease): Round | undefined {
+  override release(lease: EndedLease): Round {
     this.#preferNewestIfAborted();
     // With fencing no keys are reused, so there is always a round. A node may store the result long before it replies.
     const round = super.release(lease) as Round;

@@ -29,11 +29,10 @@ export function openCall(
 ): OnceCall {
   const state = getRedlockState(redlock);
   checkOption("key", key, NAME);
-  const opened = state.open({ ...options, fencing: true, minHoldMs: 0 }, state.usingSettings);
-  const { engine } = opened;
-  // A value can be stored although its lease was lost, so a loss is no reason to throw.
-  const settings: Settings =
-    opened.settings.onLost === "throw" ? { ...opened.settings, onLost: "return" } : opened.settings;
+  const { engine, settings } = state.open(
+    { ...options, fencing: true, minHoldMs: 0 },
+    state.usingSettings,
+  );
   const shared = new SharedRounds(engine, `${method} ${key}`);
   const lock = new ResultLock(engine, settings, key, shared);
   return { engine, settings, lock, shared };

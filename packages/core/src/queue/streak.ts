@@ -86,8 +86,9 @@ export function canReuseKeys(
   previous: Settings,
   next: Settings,
 ): boolean {
-  const { keyStates, fence } = lock.claim;
+  const { keyStates, fence, primitive } = lock.claim;
   return (
+    primitive.check !== undefined &&
     !next.fencing &&
     fence === undefined &&
     !keyStates.isExtending &&

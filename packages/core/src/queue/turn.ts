@@ -157,7 +157,7 @@ export class Turn {
       return undefined;
     }
     const leftMs = remainingMs(lock.deadline, readClocks(this.#nodeGroup.clock));
-    if (leftMs <= 0) {
+    if (leftMs <= 0 || lock.claim.checks?.areKeysGone) {
       lock.claim.release();
       return undefined;
     }
@@ -247,9 +247,9 @@ export class Turn {
 
   /**
    * Ends the turn of a lease that is released. During a streak the next task of this process gets the lock, if possible
-   * with the same keys. Returns the round of the release, or undefined if the keys are reused and nothing is sent.
+   * with the same keys. Returns the round of the release, or of the check that takes its place if the keys are reused.
    */
-  release(lease: EndedLease): Round | undefined {
+  release(lease: EndedLease): Round {
     const { queue, entry, settings } = this;
     const { lock, wasLost, keepMs, now } = lease;
     const streak = this.#streak as Streak;
@@ -259,8 +259,9 @@ export class Turn {
       : undefined;
     const successor = mayContinue(streak, now) ? nextTask : undefined;
     if (successor && canReuseKeys(lease, settings, successor.settings)) {
+      const check = lock.claim.check();
       this.#passKeysOn(lease, successor);
-      return undefined;
+      return check;
     }
     return this.#releaseKeys(lease, nextTask, successor);
   }

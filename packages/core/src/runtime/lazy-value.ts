@@ -1,6 +1,6 @@
 import { readTag } from "./read-tag.ts";
 
-/** A kind of value that does its work only when somebody reads it, with the words for a warning. */
+/** A kind of value that does its work only when somebody reads it, with the words for an error. */
 export interface LazyKind {
   readonly name: string;
   /** The code that runs later. */
@@ -21,8 +21,11 @@ const OBSERVABLE: LazyKind = {
     "subscribe inside the work, for example with lastValueFrom(observable). If your caller needs an Observable, wrap the whole call in from()",
 };
 
-/** A Subject or a store has one of these. It has the mark of an Observable, but a subscription starts no work. */
-const STORE_METHODS = ["next", "dispatch", "getState", "getSnapshot"];
+/**
+ * A Subject, a store or a connectable Observable, as from `emit()` in NestJS, has one of these. It has the mark of an
+ * Observable, but a subscription starts no work.
+ */
+const HOT_METHODS = ["next", "dispatch", "getState", "getSnapshot", "connect"];
 
 /** Says whether `value` is a generator or an Observable, of any realm. Never throws. */
 export function findLazyKind(value: unknown): LazyKind | undefined {
@@ -38,7 +41,7 @@ function isObservable(value: unknown): boolean {
   const { observable } = Symbol as { observable?: symbol };
   try {
     const isMarked = "@@observable" in value || (observable !== undefined && observable in value);
-    return isMarked && !STORE_METHODS.some((name) => name in value);
+    return isMarked && !HOT_METHODS.some((name) => name in value);
   } catch {
     // A Proxy has thrown.
     return false;

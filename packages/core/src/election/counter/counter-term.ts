@@ -41,6 +41,7 @@ export class CounterTerm implements LeaderTerm {
   #lastIncrement: Promise<void> | undefined;
   /** Why the last renewal has failed, if it has. */
   #failure: QuorumUnreachableError | undefined;
+  #loss: LeaseLostError | undefined;
 
   /** @param report - Receives the errors of failed commands. */
   constructor(
@@ -96,16 +97,28 @@ export class CounterTerm implements LeaderTerm {
     });
   }
 
-  async leave(): Promise<void> {
+  async leave(): Promise<LeaseLostError | undefined> {
     this.#isOver = true;
     this.#renewal.stop();
     // Otherwise the renewal could be executed after the resignation.
     await this.#lastIncrement;
-    if (this.#isNamed) await this.#resign();
+    if (!this.#isNamed) return this.#loss;
+    const wasGone = await this.#resign();
+    // A late reply to a failed renewal causes a second resignation, and so does a driver that repeats commands.
+    const isCertain = !this.#failure && this.#counterNode.isAtMostOnce && this.#leftMs() > 0;
+    if (wasGone && isCertain) this.#lose(withUsualCauses("lost: its key was gone at its end"));
+    return this.#loss;
   }
 
-  async #resign(): Promise<void> {
-    await this.#counterNode.run(COUNTER_ELECTION_RESIGN, [this.#id]).catch(this.#report);
+  /** Resolves with whether the node has answered that it no longer had this term. */
+  async #resign(): Promise<boolean> {
+    try {
+      const { own } = await this.#counterNode.run(COUNTER_ELECTION_RESIGN, [this.#id]);
+      return own === "0";
+    } catch (error) {
+      this.#report(error);
+      return false;
+    }
   }
 
   /** Increments the count to be elected or renewed. Never rejects, and resolves within the node's timeout. */
@@ -162,8 +175,8 @@ export class CounterTerm implements LeaderTerm {
 
   #lose(why: string): void {
     this.#isOver = true;
-    const error = new LeaseLostError([this.#counterNode.name], why, undefined, this.#failure);
-    this.#abortController.abort(error);
+    this.#loss ??= new LeaseLostError([this.#counterNode.name], why, undefined, this.#failure);
+    this.#abortController.abort(this.#loss);
     this.#decide(false);
   }
 

@@ -2,7 +2,7 @@
 --
 -- KEYS:  the hash of the election. Its name is also the channel of the candidates.
 -- ARGV:  the leader's ID.
--- Reply: `0 <remaining ms> <now> <term> <id>` (include/counter-election.lua).
+-- Reply: `<1 if the hash had this ID, otherwise 0> <remaining ms> <now> <term> <id>` (include/counter-election.lua).
 --- @include counter-election
 local key = KEYS[1]
 local id = ARGV[1]
@@ -10,8 +10,7 @@ local id = ARGV[1]
 local now, failure = readTimeUs()
 if not now then return failure end
 
-if redis.call('HGET', key, 'id') == id then
-  redis.call('DEL', key)
-  redis.pcall('PUBLISH', key, '')
-end
-return describeElection(key, '0', now)
+if redis.call('HGET', key, 'id') ~= id then return describeElection(key, '0', now) end
+redis.call('DEL', key)
+redis.pcall('PUBLISH', key, '')
+return describeElection(key, '1', now)
