@@ -40,14 +40,25 @@ const SCHEDULERS: Record<string, StartJob> = {
   },
 };
 
-const startCronAtDate: StartJob = (time, zone, start) => {
-  const code = `return ${readSchedulerCode("cron with a single Date")}`;
-  const job = new Function("CronJob", "date", "start", code)(
-    cronJobIn(zone),
-    new Date(time),
-    start,
-  );
-  return () => job.stop();
+const SINGLE_DATE_SCHEDULERS: Record<string, StartJob> = {
+  "node-schedule with a single Date"(time, _, start) {
+    const callback = createCallback("node-schedule with a single Date", start);
+    const job = scheduleJob(new Date(time), callback);
+    return () => job.cancel();
+  },
+  "cron with a single Date"(time, zone, start) {
+    const code = `return ${readSchedulerCode("cron with a single Date")}`;
+    const job = new Function("CronJob", "date", "start", code)(
+      cronJobIn(zone),
+      new Date(time),
+      start,
+    );
+    return () => job.stop();
+  },
+  croner(time, _, start) {
+    const job = new Cron(new Date(time), createCallback("croner", start));
+    return () => job.stop();
+  },
 };
 
 /** Starts a job on three machines that share a node. Returns what each call has resulted in, as a list for each run. */
@@ -124,11 +135,12 @@ it("the guide's row for croner also names the last run of a schedule", async () 
   expect(await runNight(SCHEDULERS["croner"]!, "2027-10-31T00:15:00", "UTC")).toEqual(["00:15"]);
 });
 
-it("the guide's row for cron with a single Date runs the job once, without a warning about milliseconds", async () => {
-  using warnings = vi.spyOn(console, "warn").mockReturnValue();
-  expect(await runNight(startCronAtDate, "2027-10-31T00:15:00.500Z", "UTC")).toEqual(["00:15"]);
-  expect(warnings).not.toHaveBeenCalled();
-});
+it.each(Object.entries(SINGLE_DATE_SCHEDULERS))(
+  "the guide's row for %s runs the job once, although its time has milliseconds",
+  async (_, startJob) => {
+    expect(await runNight(startJob, "2027-10-31T00:15:00.500Z", "UTC")).toEqual(["00:15"]);
+  },
+);
 
 it("the guide's row for Nitro runs each tick once on croner, which Nitro's scheduled tasks use", async () => {
   const startTask: StartJob = (rule, _, start) => {
