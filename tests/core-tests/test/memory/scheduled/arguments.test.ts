@@ -11,6 +11,8 @@ it.each<[unknown[], ErrorConstructor, string]>([
   [["job", null, work], TypeError, "got null: pass the time on the schedule"],
   [["job", "", work], TypeError, 'got "": pass the time on the schedule'],
   [["job", new Date(NaN), work], TypeError, "got an invalid Date: pass the time on the schedule"],
+  [["job", new Date(DUE_MS + 1), work], TypeError, "got 2027-01-01T03:00:00.001Z: pass the time"],
+  [["job", new Date(-1), work], TypeError, "has milliseconds, pass date.toISOString()"],
   [["job", { ttlMs: 100 }, work], TypeError, "run must be a Date or a non-empty string"],
   [
     ["job", DUE_MS, work],
@@ -45,8 +47,7 @@ it("a call without a Redlock says what the first argument is", async () => {
   await expect(refused).rejects.toThrow("the first argument must be a Redlock");
 });
 
-it("Dates in the same second are one run, and only one with milliseconds causes a warning", async () => {
-  using warnings = vi.spyOn(console, "warn").mockReturnValue();
+it("a Date of any realm is the same run as the string of its milliseconds", async () => {
   const node = memoryNode();
   async function hasRun(run: Date | string): Promise<boolean> {
     await using redlock = new Redlock([node]);
@@ -54,9 +55,6 @@ it("Dates in the same second are one run, and only one with milliseconds causes 
   }
   expect(await hasRun(new Date(DUE_MS))).toBe(true);
   expect(await hasRun(runInNewContext(`new Date(${DUE_MS})`))).toBe(false);
+  expect(await hasRun(String(DUE_MS))).toBe(false);
   expect(await hasRun(String(DUE_MS + 500))).toBe(true);
-  expect(warnings).not.toHaveBeenCalled();
-
-  expect(await hasRun(new Date(DUE_MS + 999))).toBe(false);
-  expect(warnings).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("not the current time"));
 });
