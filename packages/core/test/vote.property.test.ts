@@ -53,10 +53,11 @@ it("a reply in words is a vote of that node or an Error, and a grant only if it 
 it("a reply in words that shows a holder gives back its token, label and time", () => {
   check(
     fc.property(token, label, remaining, (held, by, leftMs) => {
-      expect(parseVote("redis-a", `held ${leftMs} ${keyValue(held, by)}`, MINE)).toEqual({
+      const vote = parseVote("redis-a", `held ${leftMs} ${keyValue(held, by)}`, MINE);
+      expect(vote).toHaveProperty("token", held);
+      expect(vote).toEqual({
         node: "redis-a",
         outcome: "denied",
-        token: held,
         ...(by !== undefined && { owner: by }),
         remainingMs: leftMs,
       });

@@ -43,7 +43,6 @@ it("a reply that shows another holder is a denial with its token, label and rema
   expect(read("held 1500 them")).toEqual({
     node: "redis-a",
     outcome: "denied",
-    token: "them",
     remainingMs: 1500,
   });
   expect(read("held 1500 them:worker-1")).toMatchObject({ token: "them", owner: "worker-1" });

@@ -7,6 +7,7 @@ import { MutexPrimitive } from "../mutex/mutex.ts";
 import { examineAll } from "../quorum/restart-guard.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";
+import { hideFromLogs } from "../runtime/hide-from-logs.ts";
 
 /** What one node says about a lock. */
 export type NodeInspection =
@@ -24,7 +25,7 @@ export type NodeInspection =
   /** With `restartGuard`: the node has no key, but may have forgotten locks. It abstains for this many milliseconds. */
   | { readonly node: string; readonly state: "quarantined"; readonly quarantinedMs: number };
 
-/** Result of `inspect`. */
+/** Result of `inspect`. `console.log` does not show its tokens, but its JSON has them. */
 export interface Inspection {
   readonly resource: string;
   /**
@@ -62,6 +63,7 @@ export async function inspect(
   const guards = settings.restartGuard ? await examineAll(engine.nodeGroup, settings) : [];
   const nodes = round.votes.map((vote, index) => toNodeInspection(vote, guards[index]));
   const { nodes: names, id: _, ...holder } = findHolder(round.votes);
+  hideFromLogs(holder, "token");
   const quorum = quorumSize(round.nodes);
   const count = (state: NodeInspection["state"]): number =>
     nodes.filter((node) => node.state === state).length;
@@ -89,5 +91,9 @@ function toNodeInspection(vote: Vote, guard: Vote | undefined): NodeInspection {
       : { node, state: "free" };
   }
   const { outcome, ...found } = vote;
-  return { ...found, ...quarantine, state: "held" };
+  // A copy of a vote lacks its token.
+  const token = vote.outcome === "denied" && vote.token !== undefined && { token: vote.token };
+  const inspection: NodeInspection = { ...found, ...token, ...quarantine, state: "held" };
+  hideFromLogs(inspection, "token");
+  return inspection;
 }

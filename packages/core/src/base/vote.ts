@@ -1,6 +1,6 @@
 import { SHARED } from "../lua/scripts.generated.ts";
 import { quote } from "../runtime/format-value.ts";
-import { hideFromLogs } from "../runtime/hide-from-logs.ts";
+import { hideSecret } from "../runtime/hide-secret.ts";
 
 /** The node did what it was asked: it set, extended, released or confirmed the keys. */
 export interface GrantedVote {
@@ -29,8 +29,8 @@ export interface DeniedVote {
   /** Whether the key was free: it is no longer ours, or it is kept for an earlier waiter. */
   readonly free?: boolean;
   /**
-   * The holder's token, which `console.log` does not show. Absent if the key never expires or contains anything else,
-   * which may be the user's data.
+   * The holder's token. It is not enumerable, so logs, JSON and copies of the vote do not have it. Absent if the key
+   * never expires or contains anything else, which may be the user's data.
    */
   readonly token?: string;
   /** The holder's `owner` label, if it has one. */
@@ -156,6 +156,6 @@ export function parseVote(node: string, reply: string, value: string): Vote {
   const looksLikeOurs = token.length === value.split(":")[0]?.length && !/[^\w-]/.test(token);
   const isToken = token === SHARED || looksLikeOurs;
   const vote: Vote = { node, outcome: "denied", ...(remaining && isToken && holder), ...remaining };
-  hideFromLogs(vote, "token");
+  hideSecret(vote, "token");
   return addToDenial(vote, { id: token, owner });
 }
