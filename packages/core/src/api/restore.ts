@@ -2,7 +2,7 @@ import type { Engine } from "../acquire/engine.ts";
 import { LeaseLostError, QuorumUnreachableError, withUsualCauses } from "../base/errors.ts";
 import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { isComplete, majorityAnswer, quorumSize } from "../base/tally.ts";
-import { checkOption, normalizeResources } from "../base/validate.ts";
+import { checkLength, checkOption, normalizeResources } from "../base/validate.ts";
 import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
 import { keyValue, type Vote } from "../base/vote.ts";
 import type { LeaseHandle } from "../lease/lease.ts";
@@ -24,6 +24,8 @@ export function checkHandle(handle: LeaseHandle): void {
     (owner === undefined || typeof owner === "string") &&
     (fencingToken === undefined || (Number.isSafeInteger(fencingToken) && fencingToken > 0));
   if (!isValid) throw new TypeError("restore needs a handle of lease.handOver()");
+  checkLength("the token of a handle", token);
+  checkLength("the owner of a handle", owner);
   checkOption("ttlMs", ttlMs, RULES.ttlMs);
 }
 
