@@ -91,7 +91,7 @@ it("names, owners and values that are not ASCII work with a memory node in jsdom
     clock.runUntil(once(redlock, key, { keepMs: 1_000 }, () => value));
   await run(text, text);
   expect(await run(text, "")).toEqual({ ran: false, value: text });
-  await expect(run("b", "%é".repeat(90_000))).rejects.toThrow("it has 270012 bytes");
+  await expect(run("b", "%é".repeat(90_000))).rejects.toThrow("more than 262144 bytes");
 });
 
 it("a driver that returns bytes works in jsdom with the polyfills", async () => {

@@ -1,3 +1,5 @@
+import { JsonWriter } from "./json-writer.ts";
+
 /** How large a value and its fingerprint may be together as JSON. Each call reads them from every node. */
 const MAX_BYTES = 262_144;
 
@@ -15,17 +17,20 @@ const JSON_TYPES = "plain objects, arrays, strings, finite numbers, booleans, nu
 /** @throws Error that says what is wrong, and shows nothing of the value. */
 export function encodePayload(payload: Payload): string {
   const text = stringify(payload, `it is not JSON: return ${JSON_TYPES}`);
-  // On Node 20, a Blob adds a sixth to the CPU time of a call, so a text that must fit is not measured.
-  if (text.length * MAX_BYTES_PER_UNIT <= MAX_BYTES) return text;
-  const { size } = new Blob([text]);
-  if (size <= MAX_BYTES) return text;
+  if (text !== undefined && fits(text)) return text;
   throw new RangeError(
-    `it has ${size} bytes, and may have ${MAX_BYTES}: store it elsewhere, and return its address`,
+    `it has more than ${MAX_BYTES} bytes: store it elsewhere, and return its address`,
   );
 }
 
+function fits(text: string): boolean {
+  // On Node 20, a Blob adds a sixth to the CPU time of a call, so a text that must fit is not measured.
+  return text.length * MAX_BYTES_PER_UNIT <= MAX_BYTES || new Blob([text]).size <= MAX_BYTES;
+}
+
 /**
- * Returns a function that tests whether a stored payload has the same JSON as `value`. A tombstone has no value.
+ * Returns a function that tests whether a stored payload has the same JSON as `value`. A tombstone has no value,
+ * and no payload has one that is too large.
  *
  * @throws TypeError if `value` is not JSON.
  */
@@ -35,24 +40,13 @@ export function matchValue(value: unknown): (payload: string) => boolean {
     payload !== "" && JSON.stringify({ value: decodePayload(payload).value }) === text;
 }
 
-function stringify(payload: Payload, errorMessage: string): string {
+/** Returns undefined for a text with more units than a payload may have bytes, without making all of it. */
+function stringify(payload: Payload, errorMessage: string): string | undefined {
   try {
-    return JSON.stringify(payload, throwIfLossy);
+    return new JsonWriter(MAX_BYTES).write(payload);
   } catch {
     throw new TypeError(errorMessage);
   }
-}
-
-/** JSON would drop functions, and turn NaN into null and a Map or a Response into `{}`. */
-function throwIfLossy(_: string, value: unknown): unknown {
-  const isJson =
-    typeof value === "number"
-      ? Number.isFinite(value)
-      : /^\[object (Object|Array|String|Boolean|Null|Undefined)\]$/.test(
-          Object.prototype.toString.call(value),
-        );
-  if (isJson) return value;
-  throw new TypeError();
 }
 
 export const decodePayload = (text: string): Payload => JSON.parse(text);

@@ -294,8 +294,8 @@ describe("if a value is not stored", () => {
 
   it.each([
     ["is not JSON", { secret: "s3cret", cents: 1n }, {}, "not JSON"],
-    ["is too large", "s3cret".repeat(50_000), {}, "300012 bytes"],
-    ["is too large only in UTF-8", "€".repeat(87_400), {}, "262212 bytes"],
+    ["is too large", "s3cret".repeat(50_000), {}, "more than 262144 bytes"],
+    ["is too large only in UTF-8", "€".repeat(87_400), {}, "more than 262144 bytes"],
     ["makes keepMs throw", "s3cret", { keepMs: JSON.parse }, "keepMs"],
     ["gets no number from keepMs", "s3cret", { keepMs: String }, "keepMs"],
   ])(
