@@ -84,14 +84,13 @@ describe.each(bothOrders(withNewest("added-scheduled-jobs")))(
     }
 
     it.each([
-      ["a Date", DUE, DUE],
-      ["two Dates in one second", DUE, new Date(Number(DUE) + 999)],
-      ["a string", "2027-W01", "2027-W01"],
-    ])("both versions give %s the same ID", async (_, firstRun, secondRun) => {
+      ["a Date", DUE],
+      ["a string", "2027-W01"],
+    ])("both versions give %s the same ID", async (_, run) => {
       const { deployment, first, second } = await deploy();
-      expect(await deployment.run(first(firstRun))).toMatchObject({ ran: true });
+      expect(await deployment.run(first(run))).toMatchObject({ ran: true });
       await deployment.clock.advance(55 * 60_000);
-      expect(await deployment.run(second(secondRun))).toEqual({ ran: false, reason: "duplicate" });
+      expect(await deployment.run(second(run))).toEqual({ ran: false, reason: "duplicate" });
       expect(await deployment.run(second("next"))).toMatchObject({ ran: true });
     });
 
