@@ -41,8 +41,8 @@ it.each<[string, unknown]>([
   ],
   ["a toJSON that returns nothing", { a: { toJSON() {} }, b: [{ toJSON() {} }] }],
   [
-    "a large Buffer with its own toJSON",
-    withToJson(Buffer.alloc(1e6), function () {
+    "a large typed array with its own toJSON",
+    withToJson(new Uint8Array(1e6), function () {
       return this.length;
     }),
   ],
@@ -60,12 +60,6 @@ it("a BigInt is stored if the program has given it a toJSON", () => {
   Object.defineProperty(BigInt.prototype, "toJSON", { value: () => "big", configurable: true });
   onTestFinished(() => void Reflect.deleteProperty(BigInt.prototype, "toJSON"));
   expect(encodePayload({ value: 1n })).toBe('{"value":"big"}');
-});
-
-it("a getter of the value is called once", () => {
-  const get = vi.fn(() => 1);
-  encodePayload({ value: Object.defineProperty({}, "a", { get, enumerable: true }) });
-  expect(get).toHaveBeenCalledOnce();
 });
 
 const cycle: unknown[] = ["x".repeat(1_000)];

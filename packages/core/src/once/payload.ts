@@ -1,4 +1,4 @@
-import { JsonWriter } from "./json-writer.ts";
+import { stringifyWithin } from "./bounded-json.ts";
 
 /** How large a value and its fingerprint may be together as JSON. Each call reads them from every node. */
 const MAX_BYTES = 262_144;
@@ -40,10 +40,10 @@ export function matchValue(value: unknown): (payload: string) => boolean {
     payload !== "" && JSON.stringify({ value: decodePayload(payload).value }) === text;
 }
 
-/** Returns undefined for a text with more units than a payload may have bytes, without making all of it. */
+/** Returns undefined if it is clear early on that the text is too long. */
 function stringify(payload: Payload, errorMessage: string): string | undefined {
   try {
-    return new JsonWriter(MAX_BYTES).write(payload);
+    return stringifyWithin(payload, MAX_BYTES);
   } catch {
     throw new TypeError(errorMessage);
   }
