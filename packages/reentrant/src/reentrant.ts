@@ -9,6 +9,7 @@ import {
 } from "@redlatch/core";
 import {
   getRedlockState,
+  normalizeResources,
   readWorkArguments,
   refuseLazyValue,
   type WorkArguments,
@@ -93,7 +94,7 @@ class Reentrant {
     const context = this.#contexts.getStore() ?? NO_HOLDS;
     const held = new Map<string, Hold>();
     const others: string[] = [];
-    for (const name of new Set([resource].flat())) {
+    for (const name of normalizeResources(resource)) {
       const hold = findHold(context, name);
       if (hold) held.set(name, hold);
       else others.push(name);

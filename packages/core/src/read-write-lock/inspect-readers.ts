@@ -6,6 +6,7 @@ import { parseVote } from "../base/vote.ts";
 import { READER_LIST } from "../lua/scripts.generated.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";
+import { hideFromLogs } from "../runtime/hide-from-logs.ts";
 import { readerKeys } from "./reader.ts";
 
 /** A reader that holds a lock. */
@@ -59,5 +60,7 @@ export async function inspectReaders(
 
 function toReader(value: string, remainingMs: number): Reader {
   const [, token = value, owner] = /^([^:]*):(.*)$/s.exec(value) ?? [];
-  return { token, remainingMs, ...(owner !== undefined && { owner }) };
+  const reader = { token, remainingMs, ...(owner !== undefined && { owner }) };
+  hideFromLogs(reader, "token");
+  return reader;
 }
