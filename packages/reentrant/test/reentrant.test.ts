@@ -122,7 +122,7 @@ it("a nested call acquires only what its caller lacks", async () => {
 
 it("a nested call does not run under a lost lease, nor without the token that it asks for", async () => {
   const { locks, redlock } = setUp();
-  await locks.using("a", async () => {
+  await locks.using("a", { onLost: "return" }, async () => {
     await expect(locks.using("a", { fencing: true }, () => {})).rejects.toThrow("outer call");
     await redlock.forceRelease("a");
     await expect(locks.using("a", () => {})).rejects.toMatchObject({ code: "LEASE_LOST" });
@@ -133,7 +133,7 @@ it("a lease stays lost after a nested call has reported that its time is over", 
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
   const { locks } = setUp();
-  await locks.using("a", async (lease) => {
+  await locks.using("a", { onLost: "return" }, async (lease) => {
     const sibling = locks.using("a", () => sleep(20));
     const trying = locks.tryUsing("a", () => {});
     const nowMs = Date.now();
@@ -156,14 +156,21 @@ it("nested calls for several resources do not deadlock, even after the outer wor
 
 it("a nested call for further resources learns that its caller's lease is lost", async () => {
   const { locks, redlock } = setUp();
-  const isAborted = await locks.using("a", () =>
+  const using = locks.using("a", () =>
     locks.using(["a", "b"], ({ signal }) => redlock.forceRelease("a").then(() => signal.aborted)),
   );
-  expect(isAborted).toBe(true);
+  await expect(using).rejects.toMatchObject({ code: "LEASE_LOST", value: true });
 });
 
 it("a nested call refuses wrong options, as an outer one does", async () => {
   const { locks } = setUp();
   const nested = locks.using("a", () => locks.using("a", { waitMs: -1 }, () => {}));
   await expect(nested).rejects.toThrow("waitMs must be");
+});
+
+it("using counts a huge array before it copies it", async () => {
+  const { locks, redlock } = setUp();
+  const huge = Array(4e9);
+  await expect(locks.using(huge, () => {})).rejects.toThrow(RangeError);
+  await expect(redlock.using(huge, () => {})).rejects.toThrow("at most 1000");
 });

@@ -27,9 +27,10 @@ afterEach(() => {
 
 const work = (): void => {};
 
-const isIgnored = (kind: string) => [
-  expect.stringContaining(`the ${kind} in place of the options is ignored`),
-];
+const isRefused = (kind: string) => ({
+  name: "TypeError",
+  message: expect.stringContaining(`options must not be the ${kind} itself`),
+});
 
 /** Like the configuration objects that refuse to read a property which they lack. */
 const createStrictProxy = <Target extends object>(target: Target): Target =>
@@ -64,15 +65,15 @@ describe.each<[string, (options: object, name: string) => unknown]>([
       reentrant(redlock).using(name, () => reentrant(redlock).using(name, options, work)),
   ],
 ])("%s", (method, call) => {
-  it(`${method} warns once of a signal in place of its options, and still succeeds`, async () => {
-    for (const name of ["a", "b"]) await call(AbortSignal.abort(), name);
-    expect(warn.mock.calls).toEqual([isIgnored("AbortSignal")]);
+  it(`${method} refuses a signal in place of its options`, async () => {
+    const calling = async () => call(AbortSignal.abort(), "a");
+    await expect(calling).rejects.toMatchObject(isRefused("AbortSignal"));
   });
 
-  it(`${method} does not warn of real options, even behind a Proxy that throws`, async () => {
+  it(`${method} accepts real options, even behind a Proxy that throws`, async () => {
     const { signal } = new AbortController();
     const withTag = { [Symbol.toStringTag]: "Module", signal };
-    const strict = createStrictProxy({ waitMs: undefined, fencing: undefined });
+    const strict = createStrictProxy({ waitMs: undefined, ttlMs: undefined, fencing: undefined });
     const all = [{}, { signal }, Object.create(null), withTag, strict];
     for (const [index, options] of all.entries()) await call(options, `lock ${index}`);
     expect(warn).not.toHaveBeenCalled();
@@ -83,14 +84,13 @@ it.each([
   ["AbortController", new AbortController()],
   ["Request", new Request("http://127.0.0.1/")],
   ["Promise", Promise.resolve({})],
-])("the warning names the %s that stands in place of the options", async (kind, options) => {
-  await redlock.using("a", options as object, work);
-  expect(warn.mock.calls).toEqual([isIgnored(kind)]);
+])("the error names the %s that stands in place of the options", async (kind, options) => {
+  await expect(redlock.using("a", options as object, work)).rejects.toMatchObject(isRefused(kind));
 });
 
-it("the constructor of a Redlock warns of a signal in place of its options", () => {
-  new Redlock([memoryNode()], AbortSignal.abort() as object);
-  expect(warn.mock.calls).toEqual([isIgnored("AbortSignal")]);
+it("the constructor of a Redlock refuses a signal in place of its options", () => {
+  const create = () => new Redlock([memoryNode()], AbortSignal.abort() as object);
+  expect(create).toThrow(expect.objectContaining(isRefused("AbortSignal")));
 });
 
 describe.each<[string, (options?: object) => Election | CounterElection]>([
@@ -104,17 +104,9 @@ describe.each<[string, (options?: object) => Election | CounterElection]>([
   ],
   ["a CounterElection", (options) => new CounterElection(memoryNode(), "a", options)],
 ])("%s", (kind, create) => {
-  it(`${kind} warns once if run gets a signal in place of its options`, async () => {
-    const election = create();
-    const fail = () => Promise.reject(new Error("elected"));
-    for (const _ of [1, 2]) {
-      const running = election.run(fail, AbortSignal.abort() as object);
-      await Promise.all([
-        expect(running).rejects.toThrow("elected"),
-        vi.advanceTimersByTimeAsync(120_000),
-      ]);
-    }
-    expect(warn.mock.calls).toEqual([isIgnored("AbortSignal")]);
+  it(`run of ${kind} refuses a signal in place of its options`, async () => {
+    const running = create().run(work, AbortSignal.abort() as object);
+    await expect(running).rejects.toMatchObject(isRefused("AbortSignal"));
   });
 
   it(`${kind} obeys a controller in place of the options of run, without a warning`, async () => {
@@ -126,54 +118,52 @@ describe.each<[string, (options?: object) => Election | CounterElection]>([
 
   it(`${kind} takes a signal of null as none`, async () => {
     const lead = vi.fn();
-    const running = create().run(lead, createStrictProxy({ signal: null, once: true }) as object);
+    const running = create().run(
+      lead,
+      createStrictProxy({ signal: null, once: true, onLost: "throw" }) as object,
+    );
     await Promise.all([running, vi.advanceTimersByTimeAsync(120_000)]);
     expect(lead).toHaveBeenCalledOnce();
     expect(warn).not.toHaveBeenCalled();
   });
 
   it(`the constructor of ${kind} says that a signal belongs to run`, () => {
-    create(AbortSignal.abort());
-    expect(warn.mock.calls).toEqual([[expect.stringContaining("call run(work, { signal })")]]);
+    expect(() => create(AbortSignal.abort())).toThrow("call run(work, { signal })");
   });
 });
 
-const ignoresWork = (method: string) => [
-  expect.stringContaining(`${method}() ignores the function that you have passed`),
-];
+const runsNoWork = (method: string) => ({
+  name: "TypeError",
+  message: expect.stringMatching(`^${method}.. runs no work.* call using`),
+});
 
 describe.each(["acquire", "tryAcquire"] as const)("%s", (method) => {
-  it(`${method} of a Redlock warns once of work after its options, and returns the lease`, async () => {
-    const ignored = vi.fn();
-    for (const name of ["a", "b"]) {
-      // @ts-expect-error The types refuse this mistake.
-      const lease = await redlock[method](name, { ttlMs: 5_000 }, ignored);
-      expect(lease?.isHeld()).toBe(true);
-    }
-    expect(ignored).not.toHaveBeenCalled();
-    expect(warn.mock.calls).toEqual([ignoresWork(method)]);
+  it(`${method} of a Redlock refuses work after its options, and takes no lock`, async () => {
+    // @ts-expect-error The types refuse this mistake.
+    const calling = redlock[method]("a", { ttlMs: 5_000 }, work);
+    await expect(calling).rejects.toMatchObject(runsNoWork(method));
+    expect(await redlock.inspect("a")).toMatchObject({ verdict: "free" });
   });
 
   it.each<[string, () => NamedLock]>([
     ["a semaphore", () => new Semaphore(redlock, "a", 2)],
     ["a read lock", () => new ReadWriteLock(redlock, "a").read],
     ["a write lock", () => new ReadWriteLock(redlock, "a").write],
-  ])(`${method} of %s warns of work after its options`, async (_, create) => {
+  ])(`${method} of %s refuses work after its options`, async (_, create) => {
     // @ts-expect-error The types refuse this mistake.
-    await create()[method]({ ttlMs: 5_000 }, work);
-    expect(warn.mock.calls).toEqual([ignoresWork(method)]);
+    const calling = create()[method]({ ttlMs: 5_000 }, work);
+    await expect(calling).rejects.toMatchObject(runsNoWork(method));
   });
 
-  it(`${method} does not warn of the further arguments that map passes`, async () => {
+  it(`${method} accepts the further arguments that map passes`, async () => {
     const semaphore = new Semaphore(redlock, "a", 2);
     await Promise.all([{ ttlMs: 5_000 }, {}].map(semaphore[method], semaphore));
     expect(warn).not.toHaveBeenCalled();
   });
 });
 
-it("restore warns of work after its options", async () => {
+it("restore refuses work after its options", async () => {
   const handle = (await redlock.acquire("a")).handOver();
   // @ts-expect-error The types refuse this mistake.
-  await redlock.restore(handle, {}, work);
-  expect(warn.mock.calls).toEqual([ignoresWork("restore")]);
+  await expect(redlock.restore(handle, {}, work)).rejects.toMatchObject(runsNoWork("restore"));
 });

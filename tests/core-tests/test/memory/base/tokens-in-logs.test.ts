@@ -147,3 +147,18 @@ it("a program can still read the arguments in a driver's error", async () => {
   const { error } = await failExtension(withCommand);
   expect(error.votes[0].cause.command.args).toContain(LONG_TOKEN);
 });
+
+it("a printed lease does not show its token", async () => {
+  const deployment = new Deployment(1);
+  const lease = await deployment.run(createRedlock(deployment, "s3cret").acquire("a"));
+  expect(lease.token).toBe("s3cret");
+  expect(print(lease) + print({ ...lease })).not.toContain("s3cret");
+});
+
+it("a printed inspection does not show the tokens of readers", async () => {
+  const deployment = new Deployment(1);
+  await deployment.run(new ReadWriteLock(createRedlock(deployment, "s3cret"), "a").read.acquire());
+  const inspection = await deployment.run(new ReadWriteLock(deployment.redlock(), "a").inspect());
+  expect(inspection.readers[0]?.token).toBe("s3cret");
+  expect(printToConsole(inspection)).not.toContain("s3cret");
+});

@@ -22,7 +22,7 @@ async function collectLease(lease: WeakRef<Lease>): Promise<void> {
 
 it("a lease that was forgotten while held is reported, and expires", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 3_000 });
   const forgotten = heard(redlock, "unreleased");
   await forget(setup, redlock);
   await setup.clock.advance(5_000);
@@ -35,7 +35,7 @@ it("a lease that was forgotten while held is reported, and expires", async () =>
 
 it("a forgotten lease expires even if nobody listens", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 3_000 });
   const lease = await forget(setup, redlock);
   await setup.clock.advance(5_000);
   expect(setup.keys()).toHaveLength(3);
@@ -51,7 +51,8 @@ it.each<[what: string, end: (lease: Lease) => unknown]>([
   const setup = createSetup(3);
   const redlock = setup.redlock();
   const forgotten = heard(redlock, "unreleased");
-  const lease = await forget(setup, redlock, end);
+  // The first extension begins to track the lease.
+  const lease = await forget(setup, redlock, (held) => held.extend().then(() => end(held)));
   const other = heard(redlock, "unreleased");
   await collectLease(lease);
   expect([...forgotten, ...other]).toEqual([]);
@@ -60,7 +61,7 @@ it.each<[what: string, end: (lease: Lease) => unknown]>([
 
 it("an expired lease is not reported as forgotten", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: false });
   const forgotten = heard(redlock, "unreleased");
   const lease = await forget(setup, redlock);
   await setup.clock.advance(1_000);
@@ -70,7 +71,7 @@ it("an expired lease is not reported as forgotten", async () => {
 
 it("nothing is kept of a lease that noticed its own expiry", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: false });
   // Without a listener, the lease would not be tracked.
   heard(redlock, "unreleased");
   let isHeld: boolean | undefined;
@@ -85,7 +86,7 @@ it("nothing is kept of a lease that noticed its own expiry", async () => {
 
 it("a lease that is still in use, by its signal or itself, is not reported as forgotten", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ autoExtend: true });
+  const redlock = setup.redlock();
   const forgotten = heard(redlock, "unreleased");
   const lease = await setup.run(redlock.acquire("a"));
   await setup.clock.advance(20_000);

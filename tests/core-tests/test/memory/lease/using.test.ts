@@ -39,13 +39,13 @@ it("using extends the lease automatically as long as the work runs", async () =>
 
 it("using does not extend the lease if autoExtend is false", async () => {
   const setup = createSetup();
-  const value = await setup.run(
+  const error = await setup.failure(
     setup.redlock().using("a", { ttlMs: 1_000, autoExtend: false }, async (lease) => {
       await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
       return lease.isHeld();
     }),
   );
-  expect(value).toBe(false);
+  expect(error).toMatchObject({ code: "LEASE_LOST", value: false });
   expect(setup.sent("extend")).toEqual([]);
 });
 
@@ -70,9 +70,9 @@ it("using passes on a rejection of the work with undefined", async () => {
   );
 });
 
-it("using keeps the result of work whose lease was lost meanwhile", async () => {
+it("using keeps the result of work whose lease was lost if onLost is return", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, onLost: "return" });
   const outcomes = heard(redlock, "released");
   const value = await setup.run(
     redlock.using("a", async (lease) => {
@@ -86,23 +86,20 @@ it("using keeps the result of work whose lease was lost meanwhile", async () => 
   expect(outcomes).toMatchObject([{ outcome: "expired" }]);
 });
 
-it("using rejects with the loss if onLost is throw, also if the constructor says so", async () => {
+it("the onLost of a call wins over that of the constructor", async () => {
   const setup = createSetup();
-  const work = async () => {
+  const work = () => {
     for (const node of setup.nodes) node.memory.flush();
-    await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
-    return "paid";
+    return setup.clock.advance(5_000);
   };
-  const byCall = setup.redlock({ ttlMs: 1_000 }).using("a", { onLost: "throw" }, work);
-  expect(await setup.failure(byCall)).toMatchObject({ code: "LEASE_LOST" });
-  const byConstructor = setup.redlock({ ttlMs: 1_000, onLost: "throw" }).using("a", work);
-  expect(await setup.failure(byConstructor)).toMatchObject({ code: "LEASE_LOST" });
+  const using = setup.redlock({ onLost: "return" }).using("a", { onLost: "throw" }, work);
+  expect(await setup.failure(using)).toMatchObject({ code: "LEASE_LOST" });
 });
 
-it("using with onLost throw prefers the work's own error to the loss", async () => {
+it("using prefers the work's own error to the loss", async () => {
   const setup = createSetup();
   const error = await setup.failure(
-    setup.redlock({ ttlMs: 1_000 }).using("a", { onLost: "throw" }, async () => {
+    setup.redlock({ ttlMs: 1_000 }).using("a", async () => {
       for (const node of setup.nodes) node.memory.flush();
       await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
       throw new Error("work failed");
@@ -111,14 +108,9 @@ it("using with onLost throw prefers the work's own error to the loss", async () 
   expect(error).toMatchObject({ message: "work failed" });
 });
 
-it("using with onLost throw returns the result if the lease was never lost", async () => {
-  const setup = createSetup();
-  expect(await setup.run(setup.redlock().using("a", { onLost: "throw" }, () => 1))).toBe(1);
-});
-
-it("using with onLost throw returns the result of work that released or handed over the lease itself", async () => {
+it("using returns the result of work that released or handed over the lease itself", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ onLost: "throw" });
+  const redlock = setup.redlock();
   const released = await setup.run(redlock.using("a", (lease) => lease.release()));
   expect(released).toBe("released");
   const handle = await setup.run(redlock.using("a", (lease) => lease.handOver()));
@@ -294,7 +286,7 @@ it("tryUsing throws what the work throws, even an error that looks like a held r
   expect(error).toMatchObject({ code: "RESOURCE_HELD", resources: ["b"] });
 });
 
-it("tryUsing accepts onLost and extends automatically, like using", async () => {
+it("tryUsing extends automatically and throws a loss, like using", async () => {
   const setup = createSetup();
   const result = await setup.run(
     setup.redlock({ ttlMs: 1_000 }).tryUsing("a", async (lease) => {
@@ -304,7 +296,7 @@ it("tryUsing accepts onLost and extends automatically, like using", async () => 
   );
   expect(result).toEqual({ ran: true, value: true });
   const error = await setup.failure(
-    setup.redlock({ ttlMs: 1_000 }).tryUsing("a", { onLost: "throw" }, async () => {
+    setup.redlock({ ttlMs: 1_000 }).tryUsing("a", async () => {
       for (const node of setup.nodes) node.memory.flush();
       await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
     }),

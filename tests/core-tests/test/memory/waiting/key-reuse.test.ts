@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { mute } from "../recording-node.ts";
 import { createSetup, heard } from "../test-setup.ts";
 
-it("the next call in a process reuses the keys of the previous one, without a command", async () => {
+it("the next call in a process reuses the keys of the previous one, whose release only checks them", async () => {
   const setup = createSetup();
   const redlock = setup.redlock();
   const acquired = heard(redlock, "acquired");
@@ -13,7 +13,8 @@ it("the next call in a process reuses the keys of the previous one, without a co
   const before = setup.sent().length;
   expect(await setup.release(first)).toBe("released");
   const second = await setup.run(waiting);
-  expect(setup.sent()).toHaveLength(before);
+  expect(setup.sent()).toHaveLength(before + 5);
+  expect(setup.sent("check")).toHaveLength(5);
   expect([second.token, second.isHeld(), first.isHeld()]).toEqual([first.token, true, false]);
   // No new keys: no later deadline.
   expect(second.deadline).toBe(first.deadline);
