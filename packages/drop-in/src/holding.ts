@@ -1,12 +1,13 @@
 import {
   Claim,
   isComplete,
+  LeaseLostError,
   normalizeResources,
+  QuorumUnreachableError,
   type Round,
   requestVote,
   type Settings,
   sendRound,
-  type Tally,
   type Vote,
 } from "@redlatch/core/internal";
 import { attempt, takeOver, untilVerdict, type WaitForVotes } from "./attempt.ts";
@@ -14,6 +15,7 @@ import { CORE_SETTINGS, toCoreSettings } from "./core-settings.ts";
 import { Failure } from "./failure.ts";
 import type { Lease } from "./lease.ts";
 import { RedlockKeys } from "./redlock-keys.ts";
+import { decideRelease } from "./release.ts";
 import { areEqual, type ServerList } from "./server-list.ts";
 import { repeatWhileTied } from "./tie.ts";
 import { readReplies } from "./timing.ts";
@@ -24,9 +26,8 @@ const TAKEN_OVER_MS = 10_000;
 /** How long a release waits for the servers even if the lock has expired, in milliseconds. */
 const SHORTEST_WAIT_MS = 1_000;
 
-/** The outcome of a release, and the votes that decided it. */
-export interface Release {
-  readonly isReleased: boolean;
+/** The votes on a release that has succeeded. */
+interface Released {
   readonly votes: readonly Vote[];
 }
 
@@ -41,8 +42,10 @@ export class Holding {
   #lease: Lease | undefined;
   /** Until there is a lease: how long the lock is taken to last. */
   readonly #assumedExpiration: number;
-  #isReleased = false;
-  #isLossKnown = false;
+  /** What the releases delete. Undefined before the first one. */
+  #releasedKeys: RedlockKeys | undefined;
+  #lastRelease: Promise<Released | Failure> | undefined;
+  #hasReleaseSucceeded = false;
 
   /** @param expiration - What the program says, which may be nothing. */
   constructor(servers: ServerList, keys: readonly string[], value: string, expiration = 0) {
@@ -80,30 +83,11 @@ export class Holding {
 
   /** In milliseconds since the epoch. 0 after a release. */
   get expiration(): number {
-    return this.#isReleased ? 0 : this.#keysExpiration;
-  }
-
-  /** Whether the keys are gone even without a release. */
-  get hasExpired(): boolean {
-    return this.#keysExpiration <= Date.now();
-  }
-
-  /**
-   * Whether the lease has expired or was found lost, and the program may not know. Always false after a release, and
-   * for a lock without a lease, whose expiration is only assumed.
-   */
-  get hasUnnoticedLoss(): boolean {
-    if (!this.#lease || this.#isReleased || this.#isLossKnown) return false;
-    return this.#lease.notice.loss !== undefined || this.hasExpired;
+    return this.#lastRelease ? 0 : this.#keysExpiration;
   }
 
   get #keysExpiration(): number {
     return this.#lease?.deadline.wallMs ?? this.#assumedExpiration;
-  }
-
-  /** Notes that the program has given up its work after the loss, so it needs no warning. */
-  acknowledgeLoss(): void {
-    this.#isLossKnown = true;
   }
 
   /** Attempts once to extend the lock. */
@@ -111,35 +95,50 @@ export class Holding {
     const leftMs = this.#keysExpiration - Date.now();
     const extend = () => this.#lease?.extend(ttlMs) ?? this.#takeOver(ttlMs);
     const result = await repeatWhileTied(extend, this.servers.clients.length, leftMs);
-    // Programs extend from a timer, and release without waiting for it. That is no loss.
-    return result instanceof Failure && !this.#isReleased ? result : this;
+    if (!(result instanceof Failure)) return this;
+    // Programs extend from a timer, and release without waiting for it. That is no loss if the release finds the keys.
+    await this.#lastRelease;
+    return this.#hasReleaseSucceeded ? this : result;
   }
 
   /**
-   * Attempts once to release the lock. Waits for slow servers until the lock has expired.
-   *
-   * @param isEnough - Whether the votes amount to a release. Undefined while that depends on the missing ones.
+   * Attempts once to release the lock. Succeeds only once, and only if a majority still had the keys. Waits for slow
+   * servers until the lock has expired.
    */
-  async release(isEnough: (tally: Tally) => boolean | undefined): Promise<Release> {
-    const round = this.#sendRelease();
-    const isReleased = await round.until(() => isEnough(countRelease(round)));
-    return { isReleased, votes: round.votes };
+  release(): Promise<Released | Failure> {
+    this.#lastRelease = this.#attemptRelease();
+    return this.#lastRelease;
   }
 
-  #sendRelease(): Round {
-    const leftMs = Math.max(this.#keysExpiration - Date.now(), SHORTEST_WAIT_MS);
+  async #attemptRelease(): Promise<Released | Failure> {
     const lease = this.#lease;
-    this.#isReleased = true;
-    if (lease) {
-      lease.letGo();
-      return lease.lock.claim.release({ slowNodesMs: leftMs });
-    }
-    const keys = new RedlockKeys(this.keys);
+    lease?.letGo();
+    this.#releasedKeys ??=
+      (lease?.lock.claim.primitive as RedlockKeys | undefined) ?? new RedlockKeys(this.keys);
+    const keys = this.#releasedKeys;
+    const askAll = () => this.#sendToAll(keys);
+    const round = lease?.lock.claim.release({ slowNodesMs: this.#releaseWaitMs }) ?? askAll();
+    const { answer, votes } = await decideRelease(round, keys, askAll);
+    if (this.#hasReleaseSucceeded)
+      return Failure.of(new LeaseLostError(this.keys, "released", round.votes));
+    if (answer === "no")
+      return Failure.of(new LeaseLostError(this.keys, "lost before its release", votes));
+    if (answer === "unknown")
+      return Failure.of(new QuorumUnreachableError(this.keys, votes, round.nodes));
+    this.#hasReleaseSucceeded = true;
+    return { votes };
+  }
+
+  get #releaseWaitMs(): number {
+    return Math.max(this.#keysExpiration - Date.now(), SHORTEST_WAIT_MS);
+  }
+
+  #sendToAll(keys: RedlockKeys): Round {
     const contents = { value: this.value, fence: undefined };
     return sendRound(this.servers.nodeGroup, {
       key: keys.key,
       settings: CORE_SETTINGS,
-      leftMs,
+      leftMs: this.#releaseWaitMs,
       waitsForSlowNodes: true,
       send: (node, _, onVote, options) =>
         requestVote(node, keys.release(node, contents), options, onVote),
@@ -169,16 +168,6 @@ const createClaim = (
 const untilRead: WaitForVotes = async (round) => {
   if ((await untilVerdict(round)) === "won" && !isComplete(round.tally)) await readReplies();
 };
-
-/** A server that the release has skipped has never confirmed the keys. If the others are too few, it counts as free. */
-function countRelease(round: Round): Tally {
-  const { nodes, granted, denied, failed } = round.tally;
-  if (denied + failed < nodes / 2) return round.tally;
-  const skipped = round.votes.filter(
-    (vote) => vote.outcome === "failed" && vote.reason === "skipped",
-  ).length;
-  return { nodes, granted: granted + skipped, denied, failed: failed - skipped };
-}
 
 /** The fields of a lock, which programs may change. */
 interface LockFields {

@@ -29,12 +29,13 @@ it("a server that never answers gets few commands once it has timed out, and eac
   expect(errors.length).toBeGreaterThanOrEqual(100);
 });
 
-it("a lock that has skipped a server is released although another one fails", async () => {
-  const { redlock, second, errors, cycle } = createRedlock(() => new Promise(() => {}));
+it("a lock that has skipped a server is released if that server answers and another one fails", async () => {
+  const { redlock, second, third, errors, cycle } = createRedlock(() => new Promise(() => {}));
   for (let lock = 0; lock < 3; lock++) await cycle();
   await expect.poll(() => errors.length).toBeGreaterThanOrEqual(3);
   const lock = await redlock.acquire(["a"], 60_000);
   second.mockRejectedValue(new Error("Connection is closed."));
+  third.mockResolvedValue(0);
   expect((await lock.release()).attempts).toHaveLength(1);
 });
 
@@ -63,8 +64,9 @@ it("`using` learns of its loss after `quit`", async () => {
   const quit = async () => run.mockRejectedValue(new Error("Connection is closed."));
   const client = { eval: run, evalsha: run, quit };
   const redlock = new Redlock([client as never], { retryCount: 0 });
-  await redlock.using(["a"], 1_200, async (signal) => {
+  const using = redlock.using(["a"], 1_200, async (signal) => {
     await redlock.quit();
-    await expect.poll(() => signal.aborted).toBe(true);
+    await new Promise((resolve) => signal.addEventListener("abort", resolve));
   });
+  await expect(using).rejects.toMatchObject({ name: "ExecutionError" });
 });

@@ -1,15 +1,9 @@
-import { majorityAnswer, type Tally } from "@redlatch/core/internal";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { findHolding, Holding } from "../src/index.ts";
 import { finish, sleep, useFakeTime } from "./fake-time.ts";
 import { createServers, toFailure } from "./memory-servers.ts";
 
 useFakeTime();
-
-function isDeleted(tally: Tally): boolean | undefined {
-  const answer = majorityAnswer(tally);
-  return answer && answer === "yes";
-}
 
 /** The same lock, as another process knows it. */
 const copy = ({ servers, keys, value }: Holding, expiration?: number) =>
@@ -66,9 +60,7 @@ it("an extension with a wrong duration throws", async () => {
 
 it("an extension that a release interrupts succeeds, with an expiration of 0", async () => {
   const holding = await createServers().acquire();
-  const [extended] = await finish(
-    Promise.all([holding.extend(10_000), holding.release(isDeleted)]),
-  );
+  const [extended] = await finish(Promise.all([holding.extend(10_000), holding.release()]));
   expect(extended).toBe(holding);
   expect(holding.expiration).toBe(0);
 });
@@ -82,10 +74,7 @@ it.each([
   "another process' lock with the expiration %d is taken to last %i ms",
   async (given, lastsMs) => {
     const holding = copy(await createServers().acquire(), given);
-    await vi.advanceTimersByTimeAsync(lastsMs - 1);
-    expect(holding.hasExpired).toBe(false);
-    await vi.advanceTimersByTimeAsync(1);
-    expect(holding.hasExpired).toBe(true);
+    expect(holding.expiration).toBe(lastsMs);
   },
 );
 
@@ -95,7 +84,7 @@ it.each(OWNERS)(
     const { clients, acquire } = createServers();
     const holding = get(await acquire(10_000, ["a", "b", "c"]));
     for (const client of clients) client.set("b", "other");
-    expect((await finish(holding.release(isDeleted))).isReleased).toBe(false);
+    expect(toFailure(await finish(holding.release())).code).toBe("LEASE_LOST");
     expect(clients.map((client) => client.keys())).toEqual([["b"], ["b"], ["b"]]);
   },
 );
@@ -108,7 +97,7 @@ it.each(OWNERS)(
     const { expiration } = holding;
     clients[1].server.flush();
     clients[2].server.hang();
-    expect((await finish(holding.release(isDeleted))).isReleased).toBe(false);
+    expect(toFailure(await finish(holding.release())).code).toBe("QUORUM_UNREACHABLE");
     expect(performance.now()).toBeGreaterThanOrEqual(expiration);
     expect(performance.now()).toBeLessThan(expiration + 100);
   },
@@ -119,7 +108,7 @@ it("a release of an expired lock waits a second for the servers", async () => {
   const holding = await acquire(5_000);
   await finish(sleep(6_000));
   for (const client of clients) client.server.hang();
-  await finish(holding.release(isDeleted));
+  await finish(holding.release());
   expect(performance.now()).toBeCloseTo(7_000, -1);
 });
 

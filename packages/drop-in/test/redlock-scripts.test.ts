@@ -12,7 +12,7 @@ const release = () => node.run(scripts.RELEASE, ["a", "b"], "mine");
 it("a release deletes all keys of its lock, and a repeated one reports that they are gone", () => {
   node.set("a", "mine", 1_000);
   node.set("b", "mine", 1_000);
-  expect(release()).toBe(1);
+  expect(release()).toBe("all deleted");
   expect(node.dump()).toEqual({});
   node.expectNoChange(() => expect(release()).toBe(0));
 });

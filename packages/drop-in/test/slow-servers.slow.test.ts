@@ -79,8 +79,8 @@ it.concurrent("a minority that hangs blocks neither a refusal nor another proces
     // Now the two servers that answer disagree, and an attempt ends with its TTL.
     await clients[1]!.del(keyPrefix + name);
     await test.expect(ours(clients, 3_000)(name)).rejects.toThrow();
-    // redlock 4 needs the third vote, as it reports an expired lock.
-    if (name !== "redlock 4") await copy.release();
+    // redlock needs the third vote, as it reports a lost lock.
+    if (!name.startsWith("redlock")) await copy.release();
   });
   const results = await Promise.all(programs.map((program) => outcome(program, 20_000)));
   test.expect(results).toEqual(programs.map(() => undefined));

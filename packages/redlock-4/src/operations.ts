@@ -1,4 +1,3 @@
-import { majorityAnswer, type Tally } from "@redlatch/core/internal";
 import {
   type CallScript,
   checkDuration,
@@ -54,15 +53,8 @@ export const extendKeys = (
 
 /** @throws LockError unless a majority has had the keys, and has deleted them. */
 export async function releaseKeys(holding: Holding, resource: string): Promise<void> {
-  if ((await holding.release(isDeletedByMajority)).isReleased) return;
+  if (!((await holding.release()) instanceof Failure)) return;
   throw new LockError(`Unable to fully release the lock on resource "${resource}".`);
-}
-
-/** Undefined while that depends on the missing votes. */
-function isDeletedByMajority(tally: Tally): boolean | undefined {
-  if (tally.failed >= tally.nodes / 2) return false;
-  const answer = majorityAnswer(tally);
-  return answer && answer === "yes";
 }
 
 /**

@@ -165,7 +165,7 @@ export class Redlock extends EventEmitter {
     return settle(acquire(this, resource, ttl)).disposer(unlock);
   }
 
-  /** Releases a lock. Rejects with a LockError if it has expired, or if a majority of the servers does not answer. */
+  /** Releases a lock. Rejects with a LockError unless a majority of the servers confirms that it was still held. */
   unlock(lock: Lock, callback?: Redlock.Callback<void>): BluebirdPromise<void> {
     return settle(release(this, lock), callback);
   }

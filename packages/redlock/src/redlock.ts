@@ -1,15 +1,8 @@
 import { EventEmitter } from "node:events";
-import {
-  describeLazyValue,
-  lossReason,
-  QuorumUnreachableError,
-  removePassword,
-  type Tally,
-} from "@redlatch/core/internal";
+import { describeLazyValue, removePassword } from "@redlatch/core/internal";
 import {
   type CallScript,
   checkDuration,
-  Failure,
   findHolding,
   Holding,
   resolveCallSettings,
@@ -23,7 +16,7 @@ import { execute } from "./execute.ts";
 import { type RedlockAbortSignal, Renewal } from "./renewal.ts";
 import { DEFAULTS, type Settings } from "./settings.ts";
 import type { Client, ExecutionResult, ExecutionStats, ScriptClient } from "./stats.ts";
-import { warnOfIgnoredRoutine, warnOfLoss, warnOfString } from "./warnings.ts";
+import { warnOfIgnoredRoutine, warnOfString } from "./warnings.ts";
 
 /** The shortest duration of a lock, in milliseconds. */
 const SHORTEST_MS = 10;
@@ -149,9 +142,10 @@ export class Redlock extends EventEmitter {
   }
 
   /**
-   * Releases a lock. Also resolves if the lock has expired or was lost, and then warns once on the console.
+   * Releases a lock.
    *
-   * @throws ExecutionError if a majority of the servers fails in all attempts.
+   * @throws ExecutionError if the lock has expired, was lost or is released already, or if a majority of the servers
+   * fails in all attempts.
    */
   async release(lock: Lock, settings?: Partial<Settings>): Promise<ExecutionResult> {
     const holding = currentHolding(this, lock);
@@ -159,13 +153,7 @@ export class Redlock extends EventEmitter {
     lock.expiration = 0;
     if (keys.length === 0) return { attempts: [] };
     const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
-    const { hasUnnoticedLoss } = holding;
-    const { attempts } = await execute(servers, keys, resolved, async () => {
-      const release = await holding.release(isAnsweredByMajority);
-      if (hasUnnoticedLoss) warnOfLoss(holding, release.votes);
-      if (release.isReleased || holding.hasExpired) return release;
-      return Failure.of(new QuorumUnreachableError(keys, release.votes, servers.clients.length));
-    });
+    const { attempts } = await execute(servers, keys, resolved, () => holding.release());
     return { attempts };
   }
 
@@ -191,13 +179,13 @@ export class Redlock extends EventEmitter {
 
   /**
    * Runs `routine` under a lock: acquires it, extends it while the routine runs, and releases it in any case. Resolves
-   * with the result of the routine. The signal aborts if the lock is lost. If the routine then returns a result,
-   * `using` still resolves with it, and warns once on the console.
+   * with the result of the routine. The signal aborts if the lock is lost.
    *
    * The lock ends when the routine's promise settles. So read a stream, a response body or a generator inside the
    * routine: if you return it, it is read without the lock.
    *
-   * @throws ExecutionError if the lock cannot be acquired, and what the routine throws.
+   * @throws ExecutionError if the lock cannot be acquired or released, as after a loss. The routine may have run.
+   * @throws what the routine throws, unless the release fails.
    * @throws RangeError if `duration` is 0 or less.
    */
   using<Value>(
@@ -237,12 +225,8 @@ export class Redlock extends EventEmitter {
       const mistake = holding && describeLazyValue(value, holding.keys);
       if (mistake) holding.servers.nodeGroup.warnings.print("lazy value", mistake);
       return value;
-    } catch (error) {
-      if (renewal.signal.aborted) Lock.findHolding(lock)?.acknowledgeLoss();
-      throw error;
     } finally {
-      // The lock expires anyway, so this error must not replace the result.
-      await renewal.release().catch(() => {});
+      await renewal.release();
     }
   }
 }
@@ -257,17 +241,10 @@ async function extendOrReplace(
     // A program may have replaced `extend` by a method that returns nothing.
     return (await lock.extend(ttlMs)) ?? lock;
   } catch {
-    // No routine has run under this lock, so its loss is not worth a warning.
-    Lock.findHolding(lock)?.acknowledgeLoss();
-    await lock.release().catch(() => {});
+    // No routine has run under this lock, and it is about to expire.
+    await lock.redlock.release(lock, { retryCount: 0 }).catch(() => {});
     return acquire();
   }
-}
-
-/** A server that has answered a release is rid of the keys, whether it had them or not. */
-function isAnsweredByMajority(tally: Tally): boolean | undefined {
-  const reason = lossReason(tally);
-  return reason && reason === "held";
 }
 
 function currentHolding(redlock: Redlock, lock: Lock): Holding {

@@ -1,21 +1,5 @@
-import { formatValue, quorumSize, quoteNames, type Vote } from "@redlatch/core/internal";
-import type { Holding, ServerList } from "@redlatch/drop-in";
-
-/**
- * Takes the place of the rejection with which `redlock` reports a lost lock. That rejection makes finished work look
- * failed.
- *
- * @param votes - The votes on the release.
- */
-export function warnOfLoss({ servers, keys }: Holding, votes: readonly Vote[]): void {
-  // If a majority still had the keys, nobody else can have held the lock. Another process may have extended it.
-  const deleted = votes.filter(({ outcome }) => outcome === "granted").length;
-  if (deleted >= quorumSize(servers.clients.length)) return;
-  servers.nodeGroup.warnings.print(
-    "lost",
-    `the lock on ${quoteNames(keys)} had expired or was lost before its release, so another process may have held it meanwhile: choose a longer duration, or extend the lock. In using, throw when the signal aborts`,
-  );
-}
+import { formatValue } from "@redlatch/core/internal";
+import type { ServerList } from "@redlatch/drop-in";
 
 /** Like `redlock`, we lock each letter of a string. So unrelated names exclude each other if they share a letter. */
 export function warnOfString({ nodeGroup }: ServerList, resources: unknown): void {

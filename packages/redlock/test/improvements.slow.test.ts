@@ -82,16 +82,17 @@ it("a refusal does not wait for a minority that hangs", async () => {
 });
 
 it("the signal of `using` aborts at the deadline if the servers are gone", async () => {
-  const redlock = new Redlock(clients, { automaticExtensionThreshold: 100 });
-  const lostAfterMs = await redlock.using(["a"], 1_000, async (signal) => {
+  const redlock = new Redlock(clients, { automaticExtensionThreshold: 100, retryCount: 0 });
+  let lostAfterMs = Infinity;
+  const using = redlock.using(["a"], 1_000, async (signal) => {
     await Promise.all(pool.servers.map((server) => server.hang()));
     const startedMs = performance.now();
     await expect.poll(() => signal.aborted).toBe(true);
     expect(signal.error).toBeInstanceOf(ExecutionError);
     expect(signal.error?.cause).toMatchObject({ cause: { code: "QUORUM_UNREACHABLE" } });
-    return performance.now() - startedMs;
+    lostAfterMs = performance.now() - startedMs;
   });
-  // The result comes although the lock cannot be released.
+  await expect(using).rejects.toThrow(ExecutionError);
   expect(lostAfterMs).toBeLessThan(3_000);
 });
 
@@ -101,7 +102,7 @@ it("a lock is acquired again at once after an operator has deleted its key", asy
   await Promise.all(clients.map((client) => client.del("a")));
   const second = await redlock.acquire(["a"], 30_000);
   expect(second.value).not.toBe(first.value);
-  await first.release();
+  await expect(first.release()).rejects.toThrow(ExecutionError);
   // A third server may still answer to the first lock.
   const values = await Promise.all(clients.map((client) => client.get("a")));
   expect(values.filter((value) => value === second.value).length).toBeGreaterThan(1);

@@ -84,19 +84,22 @@ it("a plain copy of a lock can be extended and released", async () => {
   expect(clients[0].keys()).toEqual([]);
 });
 
-it("a release succeeds if a majority answers, even without having the lock", async () => {
+it("a release of a lost lock rejects without retries, and not as if the lock were only busy", async () => {
   const { clients, redlock } = setUp();
   const lock = await finish(redlock.acquire(["a"], 10_000));
-  for (const client of clients) client.server.flush();
-  expect((await finish(lock.release())).attempts).toHaveLength(1);
+  for (const client of clients) client.set("a", "other");
+  const error = await finish(redlock.release(lock, { retryCount: -1 })).catch((thrown) => thrown);
+  expect(error).toBeInstanceOf(ExecutionError);
+  expect(error).not.toBeInstanceOf(ResourceLockedError);
+  expect(error).toMatchObject({ attempts: { length: 1 }, cause: { code: "LEASE_LOST" } });
 });
 
-it("endless retries of a release succeed when the lock has expired", async () => {
+it("a release whose replies arrive after the lock's expiration succeeds in a retry", async () => {
   const { clients, redlock } = setUp();
   const lock = await finish(redlock.acquire(["a"], 1_000));
-  for (const client of clients) client.server.kill();
-  await finish(redlock.release(lock, { retryCount: -1, retryJitter: 0 }));
-  expect(performance.now()).toBe(1_000);
+  for (const client of clients) client.delayMs = 1_500;
+  const { attempts } = await finish(redlock.release(lock, { retryCount: 3 }));
+  expect(attempts.length).toBeGreaterThan(1);
 });
 
 it("a lock on nothing lasts for its duration, and sends no command", async () => {

@@ -15,8 +15,8 @@ export const packages = [
     exports: original,
     /** Whether an `acquire` that fails because of another holder rejects with a ResourceLockedError, too. */
     rejectsAsLocked: false,
-    /** Whether releasing an expired lock, or one with a resource named twice, resolves. */
-    releasesAnything: false,
+    /** Whether releasing a lock with a resource named twice resolves. */
+    releasesDuplicates: false,
     /** Whether the stats of an attempt contain all votes, also those that came after the decision. */
     waitsForAllVotes: true,
   },
@@ -24,7 +24,7 @@ export const packages = [
     name: "@redlatch/redlock",
     exports: ours,
     rejectsAsLocked: true,
-    releasesAnything: true,
+    releasesDuplicates: true,
     waitsForAllVotes: false,
   },
 ] as const;

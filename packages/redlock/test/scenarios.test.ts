@@ -153,11 +153,7 @@ describe.each(packages)("$name", ({ exports, ...differences }) => {
     const lock = await redlock.acquire(["a"], 500);
     await sleep(550);
     const next = await redlock.acquire(["a"], 10_000);
-    const released = lock.release().then(
-      () => true,
-      () => false,
-    );
-    expect(await released).toBe(differences.releasesAnything);
+    await expect(lock.release()).rejects.toThrow(ExecutionError);
     expect(await values("a")).toContain(next.value);
   });
 
@@ -168,7 +164,7 @@ describe.each(packages)("$name", ({ exports, ...differences }) => {
       () => true,
       () => false,
     );
-    expect(await released).toBe(differences.releasesAnything);
+    expect(await released).toBe(differences.releasesDuplicates);
     await expect.poll(() => values("a")).toEqual([null, null, null]);
   });
 

@@ -23,6 +23,16 @@ const work = (workMs: number) => async (signal: RedlockAbortSignal) => {
   return abort;
 };
 
+/** Works for 20 seconds under a lock that gets lost, expects `using` to reject, and says when the signal has aborted. */
+async function workUntilLost(redlock: Redlock) {
+  let abort: Awaited<ReturnType<ReturnType<typeof work>>>;
+  const using = redlock.using(["a"], 8_000, async (signal) => {
+    abort = await work(20_000)(signal);
+  });
+  await expect(finish(using)).rejects.toThrow(ExecutionError);
+  return abort;
+}
+
 /** A Redlock whose `acquire` returns a stub, as in a program's tests. The stub lasts for 8 seconds. */
 function stubLock(extend: () => Promise<unknown>) {
   const lock = { expiration: 8_000 as number | undefined, extend: vi.fn(extend), release: vi.fn() };
@@ -78,17 +88,17 @@ it("`using` resolves only when the release is answered", async () => {
   expect(performance.now()).toBe(200);
 });
 
-it("`using` returns the routine's result although the release fails", async () => {
+it("`using` rejects if the release fails", async () => {
   const { client, redlock } = setUp();
   client.failing = /RELEASE/;
-  expect(await finish(redlock.using(["a"], 8_000, async () => "done"))).toBe("done");
+  await expect(finish(redlock.using(["a"], 8_000, async () => {}))).rejects.toThrow(ExecutionError);
 });
 
 it("after a failed extension, `using` tries again when half of the rest has passed", async () => {
   const { client, redlock } = setUp();
   client.failing = /EXTEND/;
   const extend = vi.spyOn(redlock, "extend");
-  const abort = await finish(redlock.using(["a"], 8_000, work(20_000)));
+  const abort = await workUntilLost(redlock);
   const times = [...new Set(client.sentAtMs(/EXTEND/))];
   expect(times.slice(0, 3)).toEqual([1_998, 4_998, 6_498]);
   expect(extend.mock.calls.length).toBeLessThan(12);
@@ -99,7 +109,7 @@ it("the signal aborts at the first extension that finds the lock taken, and no o
   const { client, redlock } = setUp();
   const extend = vi.spyOn(redlock, "extend");
   setTimeout(() => client.set("a", "other"), 3_000);
-  const abort = await finish(redlock.using(["a"], 8_000, work(20_000)));
+  const abort = await workUntilLost(redlock);
   expect(abort).toMatchObject({ atMs: 3_996, error: { cause: { code: "LEASE_LOST" } } });
   expect(extend).toHaveBeenCalledTimes(2);
 });

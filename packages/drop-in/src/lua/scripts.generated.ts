@@ -6,12 +6,12 @@ type Script = { readonly sha: string; readonly lua: string };
 const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
 export const RELEASE: Script = /* @__PURE__ */ script(
-  "e2bbb7883591111d1905ac5dae60117707434218",
+  "2a7aacd3145599a3afbe7c28d4af2543c7d6ba09",
   `local value = ARGV[1]
 local deleted = 0
 for _, key in ipairs(KEYS) do
   if redis.call('GET', key) == value then deleted = deleted + redis.call('DEL', key) end
 end
-return deleted == #KEYS and 1 or 0
+return deleted == #KEYS and 'all deleted' or 0
 `,
 );
