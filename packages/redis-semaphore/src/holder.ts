@@ -26,7 +26,8 @@ import {
   untilVerdict,
   type WaitForVotes,
 } from "@redlatch/drop-in";
-import { createIdentifier, type Settings } from "./options.ts";
+import { findLateFailure } from "./late-failure.ts";
+import { createIdentifier, type RedisClient, type Settings } from "./options.ts";
 import { OrderedNode } from "./ordered-node.ts";
 import type { HolderPrimitive } from "./primitives/primitive.ts";
 import { settleSplitVote } from "./split-vote.ts";
@@ -117,25 +118,44 @@ export class Holder {
     this.#lease?.letGo();
   }
 
-  /** Ends the lock, even after its lease: another process may have refreshed it. */
-  async release(): Promise<void> {
+  /**
+   * Ends the lock, even after its lease: another process may have refreshed it.
+   *
+   * @param onlyClient - The client whose errors the program gets. The Redlock classes have none.
+   */
+  async release(onlyClient?: RedisClient): Promise<void> {
     const lease = this.#lease;
-    this.stopRefresh();
+    if (lease?.extender.isAutomatic && lease.extender.isRunning) this.#hearLastRefresh(lease);
+    else this.stopRefresh();
     this.#lease = undefined;
     // A server that asks for the text of an earlier script would run it after the removal.
     lease?.lock.claim.writeOptions.abort(RELEASED);
     // A release that is tried again may be for an earlier identifier.
     const { remove } = (lease?.lock.claim.primitive ?? this.#primitive) as HolderPrimitive;
     const round = this.#run(remove, lease);
-    const vote = (await round.until(lossReason)) === "unreachable" && findFailure(round.votes);
+    const isUnreachable = (await round.until(lossReason)) === "unreachable";
+    lease?.letGo();
+    let vote = isUnreachable ? findFailure(round.votes) : undefined;
     // After a timeout, the lock ends when the servers answer, or when it expires.
-    if (vote && vote.reason !== "timeout") {
+    if (vote?.reason === "timeout") vote = onlyClient && (await findLateFailure(round, onlyClient));
+    if (vote) {
       // The lock is still there, so no other task may use this holder.
       this.#lease ??= lease;
       throw vote.cause;
     }
     // Another task may have acquired it meanwhile.
     this.#isUnreleased = this.#lease !== undefined;
+  }
+
+  /** Stops the refreshes, but still reports a loss if the servers deny the one that is in flight. */
+  #hearLastRefresh(lease: Lease): void {
+    lease.extender.stop();
+    lease.lock.claim.letGo();
+    // The deadline may pass during a slow release, which is no loss. Async for the same reason as the callers of `#lose`.
+    lease.watch(async (error) => {
+      const isDenied = error.cause === undefined && error.votes.some(isDenial);
+      if (isDenied) this.#onLost(error);
+    });
   }
 
   /** Takes a new identifier, so that an earlier removal cannot delete the next lock, however late it arrives. */
@@ -266,6 +286,8 @@ const RELEASED = new Error("released");
 
 /** Whether a new lease must be refreshed before the program gets it. By default, its loss would end the process. */
 const needsRefreshFirst = (lease: Lease): boolean => lease.extender.isAutomatic && lease.isLate;
+
+const isDenial = (vote: Vote): boolean => vote.outcome === "denied";
 
 const findFailure = (votes: readonly Vote[]): FailedVote | undefined =>
   votes.find((vote) => vote.outcome === "failed");

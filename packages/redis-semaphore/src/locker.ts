@@ -37,6 +37,8 @@ export class Locker {
   #isAcquiredExternally: boolean;
   /** Whether the program has neither chosen nor read the identifier, so that no other lock object can have it. */
   #isIdentifierSecret: boolean;
+  /** The last release, while it is in flight. */
+  #releasing: Promise<void> | undefined;
   readonly #onLost: (error: LostLockError) => void;
 
   constructor(kind: LockKind, settings: Settings, onLost: (error: LostLockError) => void) {
@@ -84,11 +86,23 @@ export class Locker {
 
   async release(): Promise<void> {
     const holder = [...this.#acquired].at(-1) ?? (this.#isAcquiredExternally && this.#findHolder());
-    if (!holder) return;
+    // A second release must not report success while the first one can still fail.
+    if (!holder) return this.#releasing;
+    const releasing = this.#release(holder);
+    this.#releasing = releasing;
+    try {
+      await releasing;
+    } finally {
+      if (this.#releasing === releasing) this.#releasing = undefined;
+    }
+  }
+
+  async #release(holder: Holder): Promise<void> {
     this.#acquired.delete(holder);
     this.#isAcquiredExternally = false;
     try {
-      await holder.release();
+      const { clients } = this.kind;
+      await holder.release(Array.isArray(clients) ? undefined : clients);
     } catch (error) {
       if (this.#isRedlock) return;
       this.#acquired.add(holder);
