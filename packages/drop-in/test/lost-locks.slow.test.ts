@@ -1,3 +1,4 @@
+import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { describe, it, type TestContext } from "vitest";
@@ -8,6 +9,11 @@ import { startServer } from "./start-server.ts";
 import { type Held, subjects } from "./subjects.ts";
 
 // Each program runs on an original and on its replacement. Both must report the same losses, and no others.
+
+// Only the package for redlock 4 depends on Bluebird.
+const Bluebird: { using(disposer: unknown, work: () => unknown): Promise<unknown> } = createRequire(
+  new URL("../../redlock-4/", import.meta.url),
+)("bluebird");
 
 type Setup = Awaited<ReturnType<typeof startServer>>;
 
@@ -98,22 +104,20 @@ describe.concurrent.each(Object.entries(FAULTS))("after %s", (fault, cause) => {
       finish = resolve;
     });
     const throwing = () => work.then(() => Promise.reject(new RangeError("no such customer")));
-    const run = (side: "original" | "ours") => {
-      const redlock = new five[side].default(clients, settings);
+    const run = (side: string, Five: typeof five.ours.default, Four: typeof four.ours) => {
+      const redlock = new Five(clients, settings);
       let handled = "no error";
-      const disposer = new four[side](clients, settings).disposer(`${side} c`, 60_000, (error) => {
+      const disposer = new Four(clients, settings).disposer(`${side} c`, 60_000, (error) => {
         handled = error.name;
       });
-      const Bluebird = new four[side](clients).lock([], 1).catch(() => {}).constructor as never as {
-        using(disposer: unknown, work: () => unknown): Promise<unknown>;
-      };
       return Promise.all([
         outcome(redlock.using([`${side} a`], 60_000, () => work)),
         outcome(redlock.using([`${side} b`], 60_000, throwing)),
         outcome(Bluebird.using(disposer, () => work)).then((result) => `${result}, ${handled}`),
       ]);
     };
-    const [original, ours] = [run("original"), run("ours")];
+    const original = run("original", five.original.default, four.original);
+    const ours = run("ours", five.ours.default, four.ours);
     for (const client of clients) await test.expect.poll(() => client.dbsize()).toBe(6);
     await cause(setups);
     finish();
@@ -124,7 +128,8 @@ describe.concurrent.each(Object.entries(FAULTS))("after %s", (fault, cause) => {
   if (fault.includes("down") && !fault.includes("minority")) return;
   it(`onLockLost is called as by the original after this: ${fault}`, async (test) => {
     const setups = await start(test, 3);
-    const clients = setups.map(({ client }) => client);
+    // The original has the types of another version of ioredis.
+    const clients = setups.map(({ client }) => client as never);
     const lost: string[][] = [[], []];
     const locks = libraries.flatMap(({ name, library }, side) => {
       const onLockLost = ({ message }: Error) => lost[side]?.push(message.replace(name, ""));
@@ -139,7 +144,7 @@ describe.concurrent.each(Object.entries(FAULTS))("after %s", (fault, cause) => {
       ];
     });
     await Promise.all(locks.map((lock) => lock.acquire()));
-    await Promise.all(clients.map((client) => client.ping()));
+    await Promise.all(setups.map(({ client }) => client.ping()));
     await cause(setups);
     await sleep(4_000);
     await Promise.all(locks.map((lock) => lock.release()));
