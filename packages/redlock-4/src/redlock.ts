@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { removePassword } from "@redlatch/core/internal";
+import { hideFromLogs, removePassword } from "@redlatch/core/internal";
 import {
   findHolding,
   type Holding,
@@ -42,6 +42,8 @@ class Lock {
     this.expiration = expiration;
     this.attempts = attempts;
     this.attemptsRemaining = attemptsRemaining;
+    // A subclass of Redlock may have a client or a password in its own fields.
+    hideFromLogs(this, "redlock");
   }
 
   /**
@@ -96,8 +98,20 @@ export class Redlock extends EventEmitter {
     this.retryDelay = settings.retryDelay;
     this.retryJitter = settings.retryJitter;
     this.servers = clients;
+    // The options of a client contain its password.
+    hideFromLogs(this, "servers");
     const onFailure = (error: Error): void => void this.emit("clientError", error);
     ServerList.attach(this, clients as ScriptClient[], callScript, onFailure);
+  }
+
+  /**
+   * The JSON of a lock contains its Redlock, and must not contain a password.
+   *
+   * @internal
+   */
+  toJSON(): object {
+    const { driftFactor, retryCount, retryDelay, retryJitter } = this;
+    return { driftFactor, retryCount, retryDelay, retryJitter };
   }
 
   /**

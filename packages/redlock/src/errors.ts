@@ -1,4 +1,4 @@
-import { hideFromLogs, type RedlockError } from "@redlatch/core/internal";
+import type { RedlockError } from "@redlatch/core/internal";
 import type { ExecutionStats } from "./stats.ts";
 
 /** An operation was not confirmed by a majority of the servers. `attempts` says what each of them answered. */
@@ -43,8 +43,5 @@ export function createExecutionError(
   attempts: ReadonlyArray<Promise<ExecutionStats>>,
 ): ExecutionError {
   const Failure = cause.code === "RESOURCE_HELD" ? ResourceLockedError : ExecutionError;
-  const error = new Failure(NO_QUORUM, attempts, { cause });
-  // The stats contain the clients, whose options contain the password.
-  hideFromLogs(error, "attempts");
-  return error;
+  return new Failure(NO_QUORUM, attempts, { cause });
 }

@@ -1,4 +1,4 @@
-import { quorumSize, type Vote } from "@redlatch/core/internal";
+import { hideFromLogs, quorumSize, type Vote } from "@redlatch/core/internal";
 import { Failure, type RetrySettings, retry, type ServerList } from "@redlatch/drop-in";
 import { createExecutionError, ResourceLockedError } from "./errors.ts";
 import type { Client, ExecutionStats } from "./stats.ts";
@@ -44,7 +44,11 @@ function createStats(
     else votesAgainst.set(client, reportRefusal(servers, resources));
   }
   const membershipSize = nodes.length;
-  return { membershipSize, quorumSize: quorumSize(membershipSize), votesFor, votesAgainst };
+  const stats = { membershipSize, quorumSize: quorumSize(membershipSize), votesFor, votesAgainst };
+  // These contain the clients, whose options contain the password.
+  hideFromLogs(stats, "votesFor");
+  hideFromLogs(stats, "votesAgainst");
+  return stats;
 }
 
 function reportRefusal({ onFailure }: ServerList, resources: number): Error {

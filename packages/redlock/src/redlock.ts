@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { describeLazyValue, removePassword } from "@redlatch/core/internal";
+import { describeLazyValue, hideFromLogs, removePassword } from "@redlatch/core/internal";
 import {
   type CallScript,
   checkDuration,
@@ -50,6 +50,8 @@ export class Lock {
     this.value = value;
     this.attempts = attempts;
     this.expiration = expiration;
+    // A subclass of Redlock may have a client or a password in its own fields.
+    hideFromLogs(this, "redlock");
   }
 
   /**
@@ -97,11 +99,22 @@ export class Redlock extends EventEmitter {
     // Without a listener, an `error` would end the process.
     this.on("error", () => {});
     this.clients = new Set(clients as Iterable<Client>);
+    // The options of a client contain its password.
+    hideFromLogs(this, "clients");
     if (this.clients.size === 0) throw new Error("Redlock needs at least one Redis client.");
     if (Object.values(scripts ?? {}).some(Boolean))
       throw new Error("@redlatch/redlock does not support custom scripts.");
     this.settings = resolveSettings(DEFAULTS, settings);
     ServerList.attach(this, this.clients, callScript, (error) => this.emit("error", error));
+  }
+
+  /**
+   * The JSON of a lock contains its Redlock, and must not contain a password.
+   *
+   * @internal
+   */
+  toJSON(): object {
+    return { settings: this.settings };
   }
 
   /** Waits for unanswered commands, for up to a second, and then quits all clients. */
