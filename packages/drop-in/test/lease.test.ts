@@ -49,7 +49,7 @@ it("a released lease reports no loss", async () => {
   const holding = await createServers().acquire(5_000);
   const onLoss = vi.fn();
   holding.lease!.watch(onLoss);
-  await finish(holding.release(() => true));
+  await finish(holding.release());
   await vi.advanceTimersByTimeAsync(10_000);
   expect(onLoss).not.toHaveBeenCalled();
 });
