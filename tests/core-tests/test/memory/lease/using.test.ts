@@ -90,7 +90,7 @@ it("the onLost of a call wins over that of the constructor", async () => {
   const setup = createSetup();
   const work = () => {
     for (const node of setup.nodes) node.memory.flush();
-    return setup.clock.advance(5_000);
+    return new Promise<void>((resolve) => void setup.clock.after(5_000, resolve));
   };
   const using = setup.redlock({ onLost: "return" }).using("a", { onLost: "throw" }, work);
   expect(await setup.failure(using)).toMatchObject({ code: "LEASE_LOST" });
