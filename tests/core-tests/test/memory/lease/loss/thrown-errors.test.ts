@@ -37,7 +37,7 @@ const settle = (call: Promise<unknown>): Promise<RedlockError | undefined> =>
 
 const closeSoon = (): void => void world.sleep(50).then(() => redlock.close());
 
-describe.each<[string, (options: UsingOptions, work: Work) => Promise<unknown>]>([
+describe.each<[string, (options: UsingOptions<false>, work: Work) => Promise<unknown>]>([
   ["using", (options, work) => redlock.using("a", options, work)],
   ["tryUsing", (options, work) => redlock.tryUsing("a", options, work)],
   ["a semaphore", (options, work) => new Semaphore(redlock, "a", 2).using(options, work)],
