@@ -94,7 +94,7 @@ export function duplicateBehindSentinels(client: Driver, sentinels: readonly Add
 
 /** Asks the client's start-up nodes for the slots. */
 export const duplicateCluster = (client: Driver): Driver =>
-  client.duplicate([], createClusterOptions(client));
+  unwrap(client).duplicate([], createClusterOptions(client));
 
 /** Asks the nodes that the client knows now. `natMap` has been applied to them, and is not applied to start-up nodes. */
 export function duplicateClusterFromKnownNodes(client: Driver): Driver {
@@ -106,8 +106,14 @@ export function duplicateClusterFromKnownNodes(client: Driver): Driver {
   // The client forgets a node whose connection has ended. If that had a login of its own, the masters have it, too.
   const [master] = client.nodes("master");
   const options = createClusterOptions(client, master && readLogin(master.options));
-  return client.duplicate(nodes, { ...options, ...WITHOUT_LOOKUP });
+  return unwrap(client).duplicate(nodes, { ...options, ...WITHOUT_LOOKUP });
 }
+
+/**
+ * Returns the Cluster behind a Proxy that binds its methods. BullMQ's Proxy has a `duplicate` with other parameters,
+ * which would drop our options, so that the duplicate would send commands again.
+ */
+const unwrap = (cluster: Driver): Driver => cluster.valueOf() as Driver;
 
 const readLogin = ({ username, password, tls }: Endpoint): Endpoint => ({
   username,
