@@ -16,6 +16,7 @@ export { colocate, computeHashSlot } from "./hash-slot.ts";
 export { warnOfRedlockOptions } from "./misplaced-options.ts";
 export { type Replication, resolveReplication, sharedName } from "./replicas/replication.ts";
 export { attach, perProcess } from "./runtime/attach.ts";
+export { isFetchAtMostOnce } from "./runtime/fetch.ts";
 export { isNextTickFaked, nextTick } from "./runtime/next-tick.ts";
 export { isWorkerd, perRequest } from "./runtime/per-request.ts";
 export { after } from "./runtime/timer.ts";

@@ -1,4 +1,4 @@
-import { warnOfRedlockOptions } from "@redlatch/connection";
+import { isFetchAtMostOnce, warnOfRedlockOptions } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { getHttpClient, linkSyncTokenHeader, type UpstashClient } from "./client.ts";
 import { Database } from "./database.ts";
@@ -29,7 +29,7 @@ export interface UpstashNodeOptions {
  * share a request. The client's retries, `signal`, `use()`, pipelines and deserialisation do not affect lock commands.
  *
  * The adapter calls `fetch` once for each request, but Deno's `fetch` repeats it if a reused connection is closed or
- * reset. A release can then report a false loss, and a key can stay until it expires.
+ * reset. So on Deno, a release that finds no key reports no loss, and a key can stay until it expires.
  *
  * The client gets the sync token of each acquisition, so that its reads see what the previous holder has written.
  *
@@ -64,8 +64,7 @@ export function upstashNode(redis: UpstashClient, options: UpstashNodeOptions = 
     name,
     timeoutMs,
     client: redis,
-    // Deno's `fetch` can repeat a request. That is rare, and without this no release could report a true loss.
-    atMostOnce: true,
+    atMostOnce: isFetchAtMostOnce(),
     send: createSender(new Database(http)),
   };
 }

@@ -1,7 +1,7 @@
 import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
 import { beforeAll, beforeEach, expect, it } from "vitest";
 import { runProgram } from "../src/run-program.ts";
-import { deno, node, type Runtime } from "../src/runtimes.ts";
+import { bun, deno, node, type Runtime } from "../src/runtimes.ts";
 import {
   type Certificate,
   createCertificate,
@@ -99,16 +99,37 @@ it.each([newestNode, deno])("on $name, a try names an untrusted certificate", as
   expect(result).toMatchObject({ error: expect.stringContaining("certificate") });
 });
 
-// The reference of the adapters states this limit.
-it("on Deno, a release reports a false loss if its connection is reset before the answer", async () => {
+it.each([
+  { runtime: newestNode, release: "unreachable" },
+  { runtime: bun, release: "unreachable" },
+  // Deno's `fetch` repeats the request, and returns only the second answer.
+  { runtime: deno, release: "expired" },
+])(
+  "on $runtime.name, a release reports no loss if its connection is reset before the answer",
+  async ({ runtime, release }) => {
+    let commands = 0;
+    await using database = await restServer(server, {
+      onExecuted(command) {
+        if (!command.includes(KEY)) return;
+        commands++;
+        if (commands === RELEASE) database.dropReplies(1);
+      },
+    });
+    const result = await takeLock(runtime, database.url, database.token);
+    expect(result).toEqual({ attempts: ["won"], release });
+    expect(await server.command("EXISTS", KEY)).toBe(0);
+  },
+);
+
+it.each([newestNode, bun])("on $name, a release reports that its key is gone", async (runtime) => {
   let commands = 0;
   await using database = await restServer(server, {
-    onExecuted(command) {
-      if (!command.includes(KEY)) return;
+    changeCommand(command) {
+      if (!command.includes(KEY)) return command;
       commands++;
-      if (commands === RELEASE) database.dropReplies(1);
+      return commands === RELEASE ? command.map((word) => (word === KEY ? "gone" : word)) : command;
     },
   });
-  const result = await takeLock(deno, database.url, database.token);
-  expect(result).toEqual({ attempts: ["won"], release: "expired" });
+  const result = await takeLock(runtime, database.url, database.token);
+  expect(result).toEqual({ attempts: ["won"], release: "expired", isLost: true });
 });

@@ -1,3 +1,4 @@
+import { isFetchAtMostOnce } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { markConnectionLost } from "@redlatch/core/internal";
 import type { Address } from "./address.ts";
@@ -35,7 +36,12 @@ export function openRestLink(address: Address): Link {
     }
   };
   // The name and the timeout are those of the library's adapter.
-  const node = { name: new URL(address.target).host, timeoutMs: 1_000, atMostOnce: true, send };
+  const node = {
+    name: new URL(address.target).host,
+    timeoutMs: 1_000,
+    atMostOnce: isFetchAtMostOnce(),
+    send,
+  };
   return {
     address,
     node,
