@@ -1,4 +1,4 @@
-import { warnOfRedlockOptions } from "@redlatch/connection";
+import { refuseMisplacedOptions } from "@redlatch/connection";
 import { type OpenConnection, type SupervisedNode, supervisedNode } from "@redlatch/driver";
 import { type BunTlsOptions, requireRedisClient } from "./client.ts";
 import { openConnection } from "./connection.ts";
@@ -45,6 +45,7 @@ export interface BunNodeOptions {
  * @param url - The address of one master, such as `redis://user:password@host:6379/0`. There is no default: the type
  * allows undefined only so that you can pass an environment variable.
  * @throws TypeError if the runtime is not Bun, or if `url` is missing or malformed.
+ * @throws TypeError if `options` has an option of the Redlock, or a misspelt `minReplicas`.
  * @throws TypeError or RangeError if `minReplicas` is not a whole number of at least 0.
  * @example
  * ```ts
@@ -61,7 +62,7 @@ export interface BunNodeOptions {
 export function bunNode(url: string | undefined, options: BunNodeOptions = {}): SupervisedNode {
   const RedisClient = requireRedisClient();
   const { href, server, database } = readUrl(url);
-  warnOfRedlockOptions(options);
+  refuseMisplacedOptions(options);
   const { name = database ? `${server}/${database}` : server, tls, ...common } = options;
   // Without reconnection Bun resends nothing. By default it has no timeout for commands or idle connections.
   const clientOptions = { autoReconnect: false, ...(tls && { tls: resolveTls(tls) }) };

@@ -64,19 +64,12 @@ it("a node passes its options to the core, and keeps the order of commands", () 
   expect(bunNode(CACHE, options)).toMatchObject({ ...options, ordered: true, atMostOnce: true });
 });
 
-it("a node ignores colocate and warns of keyPrefix, because Bun's client adds no prefix", () => {
-  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  const node = bunNode(CACHE, { keyPrefix: "shop:", colocate: () => "" } as BunNodeOptions);
-  expect([node.keyPrefix, node.colocate]).toEqual([undefined, undefined]);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining("adapters ignore the option keyPrefix")],
-  ]);
+it("a node ignores colocate, because Bun's client has no Cluster", () => {
+  expect(bunNode(CACHE, { colocate: () => "" } as BunNodeOptions).colocate).toBeUndefined();
 });
 
-it("a node warns of an option of the Redlock", () => {
-  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  bunNode(CACHE, { ttlMs: 60_000 } as BunNodeOptions);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("adapters ignore the option ttlMs")]]);
+it.each(["keyPrefix", "ttlMs", "minReplica"])("a node refuses the option %s", (name) => {
+  expect(() => bunNode(CACHE, { [name]: 1 })).toThrow(`${name} is not an option of an adapter`);
 });
 
 it("nodes have the same address unless their servers or their names in the TLS handshake differ", () => {

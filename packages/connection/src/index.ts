@@ -13,7 +13,7 @@ export {
   STILL_CONNECTING,
 } from "./errors.ts";
 export { colocate, computeHashSlot } from "./hash-slot.ts";
-export { warnOfRedlockOptions } from "./misplaced-options.ts";
+export { PREFIX_ADVICE, refuseMisplacedOptions } from "./misplaced-options.ts";
 export { type Replication, resolveReplication, sharedName } from "./replicas/replication.ts";
 export { attach, perProcess } from "./runtime/attach.ts";
 export { isFetchAtMostOnce } from "./runtime/fetch.ts";

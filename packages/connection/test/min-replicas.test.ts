@@ -179,18 +179,6 @@ it.each([
   expect(resolve).toThrow(`minReplicas must be a whole number of at least 0, got ${got}`);
 });
 
-it.each(["replicas", "minReplica"])(
-  "the option %s causes a warning, unlike minReplicas",
-  (name) => {
-    using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-    resolveReplication({ minReplicas: 1, timeoutMs: 100 });
-    resolveReplication({ [name]: 1 });
-    expect(warn.mock.calls).toEqual([
-      [`[redlatch] the option ${name} of a node is ignored: did you mean minReplicas?`],
-    ]);
-  },
-);
-
 it("nodes share an attached object only if its name and their replication are the same", () => {
   const names = [
     sharedName("supervisor", undefined),

@@ -1,8 +1,8 @@
 import {
+  refuseMisplacedOptions,
   resolveReplication,
   Supervisor,
   type UserClient,
-  warnOfRedlockOptions,
   warnOnce,
 } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
@@ -68,6 +68,7 @@ export interface SupervisedNode extends RedisNode {
  * @param name - Appears in votes, events and errors. Must be unique among the nodes of a Redlock, and must not contain a
  * password.
  * @throws TypeError if `name` is empty, `open` is not a function, or `minReplicas` is set although `ordered` is false.
+ * @throws TypeError if `options` has an option of the Redlock, or a misspelt `minReplicas`.
  * @throws TypeError or RangeError if `minReplicas` is not a whole number of at least 0.
  * @example
  * ```ts
@@ -98,8 +99,8 @@ export function supervisedNode(
   const { timeoutMs, keyPrefix, colocate, ordered = true } = options;
   const replication = resolveReplication(options);
   checkArguments(name, open, ordered);
+  refuseMisplacedOptions(options, keyPrefix);
   warnOfIgnoredOptions(options);
-  warnOfRedlockOptions(options, keyPrefix);
   if (replication && !ordered)
     throw new TypeError(
       "minReplicas does not work with `ordered: false`, as a script and its WAIT could reach different servers: remove it, or use a client with a single connection",

@@ -69,13 +69,14 @@ it.each(["atMostOnce", "client", "subscribe"])(
   },
 );
 
-it("a node warns of an option of the Redlock, but keyPrefix is also one of its own", () => {
-  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  createNode(undefined, { keyPrefix: "shop:", fencing: true } as object);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining("adapters ignore the option fencing")],
-  ]);
-});
+it.each(["fencing", "minReplica"])(
+  "a node refuses %s, but keyPrefix is one of its own options",
+  (name) => {
+    expect(() => createNode(undefined, { keyPrefix: "shop:", [name]: 1 })).toThrow(
+      `${name} is not an option of an adapter`,
+    );
+  },
+);
 
 it("a node with `ordered: false` is neither ordered nor atMostOnce, and refuses minReplicas", () => {
   const { node } = createNode(undefined, { ordered: false, minReplicas: 0 });

@@ -1,9 +1,9 @@
 import {
   attach,
   colocate,
+  refuseMisplacedOptions,
   resolveReplication,
   sharedName,
-  warnOfRedlockOptions,
 } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { asDriver, type IoredisClient } from "./client.ts";
@@ -52,6 +52,7 @@ export interface IoredisNodeOptions {
  * @param client - One client for each master. All processes need the same `keyPrefix` and `db`.
  * @throws TypeError if `client` is not an ioredis client, reads from a replica, or has a URL with credentials as its
  * host or path.
+ * @throws TypeError if `options` has an option of the Redlock, or a misspelt `minReplicas`.
  * @throws TypeError or RangeError if `minReplicas` is not a whole number of at least 0.
  * @example
  * ```ts
@@ -68,7 +69,7 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
   const { name = nodeName(userClient), timeoutMs } = options;
   const replication = resolveReplication(options);
   // A client without a prefix has "" here, and must not hide a misplaced `keyPrefix: ""`.
-  warnOfRedlockOptions(options, userClient.options.keyPrefix || undefined);
+  refuseMisplacedOptions(options, userClient.options.keyPrefix || undefined);
   if (replication && userClient.isCluster && !Array.isArray(userClient.slots))
     throw new TypeError(
       "minReplicas does not work with the Cluster of this ioredis, which hides the masters of its slots: use ioredis 5 or 6, or node-redis",

@@ -37,6 +37,7 @@ export const CLIENT_OPTIONS: Table<redis6.RedisClientOptions, redis5.RedisClient
   credentialsProvider: inherited(credentialsProvider),
   database: inherited(3),
   readonly: seeTest("wrong-client"),
+  keyPrefix: seeTest("adapters/wrong-client"),
   pingInterval: inherited(5),
 
   // The greeting.
@@ -58,7 +59,6 @@ export const CLIENT_OPTIONS: Table<redis6.RedisClientOptions, redis5.RedisClient
   emitInvalidate: overridden(true),
 
   // These have no effect on `sendCommand`.
-  keyPrefix: inherited("app:"),
   modules: inherited({ own: {} }),
   functions: inherited({}),
   scripts: inherited({}),
@@ -107,7 +107,7 @@ const COMMON_OPTIONS = {
   RESP: ofDriver(2),
   commandOptions: ofDriver(commandOptions),
   clientSideCache: ofDriver({ maxEntries: 1 }),
-  keyPrefix: ofDriver("app:"),
+  keyPrefix: seeTest("adapters/wrong-client"),
   nodeAddressMap: ofDriver({ "192.0.2.1:1": { host: "127.0.0.1", port: 1 } }),
   modules: ofDriver({}),
   functions: ofDriver({}),

@@ -14,7 +14,6 @@ import {
   startTwemproxy,
   type WatchedServers,
 } from "@redlatch/test-servers";
-import * as redis from "redis";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type NodeRedisClient, nodeRedisNode } from "../src/index.ts";
 import { closing, drivers, send } from "./drivers.ts";
@@ -165,10 +164,4 @@ describe("behind twemproxy", () => {
       expect(await ask({})).toMatchObject({ message: expect.stringContaining("not connected") });
     },
   );
-});
-
-it("a client's keyPrefix, which locks ignore, causes one warning", () => {
-  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  for (const keyPrefix of ["", "shop:", "shop:"]) nodeRedisNode(redis.createClient({ keyPrefix }));
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('ignore the keyPrefix "shop:"')]]);
 });

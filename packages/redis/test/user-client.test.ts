@@ -123,23 +123,13 @@ describe("while the server turns the connection for locks away", () => {
   });
 });
 
-it("the keyPrefix of a cluster causes a warning, like that of a client", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  nodeRedisNode(Object.assign(new FakeCluster(), { _keyPrefix: "cluster:" }));
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('ignore the keyPrefix "cluster:"')]]);
-});
-
-it("the adapter warns of the option keyPrefix, unless its client has that prefix", () => {
-  using warn = vi
-    .spyOn(console, "warn")
-    .mockReset()
-    .mockImplementation(() => {});
-  const configuration = { keyPrefix: "shop:", timeoutMs: 250 };
-  nodeRedisNode(new FakeClient(configuration), configuration);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("of a node-redis client")]]);
-  warn.mockClear();
-  nodeRedisNode(new FakeClient(), { keyPrefix: "" } as object);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining("adapters ignore the option keyPrefix")],
-  ]);
-});
+it.each(["keyPrefix", "ttlMs", "minReplica"])(
+  "the adapter refuses the option %s before it listens to its client",
+  (name) => {
+    const client = new FakeClient();
+    expect(() => nodeRedisNode(client, { [name]: "" })).toThrow(
+      `${name} is not an option of an adapter`,
+    );
+    expect(client.eventNames()).toEqual([]);
+  },
+);

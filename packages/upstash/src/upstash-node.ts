@@ -1,4 +1,4 @@
-import { isFetchAtMostOnce, warnOfRedlockOptions } from "@redlatch/connection";
+import { isFetchAtMostOnce, refuseMisplacedOptions } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
 import { getHttpClient, linkSyncTokenHeader, type UpstashClient } from "./client.ts";
 import { Database } from "./database.ts";
@@ -36,6 +36,7 @@ export interface UpstashNodeOptions {
  * @param redis - One client for each independent database, not for the replicas of one.
  * @throws TypeError if `redis` is not an Upstash client, has no URL or no token, has credentials or a query in its URL,
  * or was created with a `Requester`.
+ * @throws TypeError if `options` has an option of the Redlock, or one about replicas.
  * @example
  * ```ts
  * import { Redlock } from "@redlatch/core";
@@ -57,7 +58,7 @@ export function upstashNode(redis: UpstashClient, options: UpstashNodeOptions = 
     throw new TypeError(
       "minReplicas does not work over HTTP, as WAIT needs a connection: remove it",
     );
-  warnOfRedlockOptions(options);
+  refuseMisplacedOptions(options);
   const { name = new URL(http.baseUrl).host, timeoutMs = 1_000 } = options;
   linkSyncTokenHeader(http);
   return {

@@ -1,14 +1,15 @@
 import { Redis } from "@upstash/redis";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { upstashNode } from "../src/index.ts";
 
-it("the adapter warns once of an option of the Redlock, but not of its client's configuration", () => {
-  using warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  const configuration = { url: "http://127.0.0.1:1", token: "unused", timeoutMs: 250 };
-  const redis = new Redis(configuration);
-  upstashNode(redis, configuration);
-  for (const _ of [1, 2]) upstashNode(redis, { keyPrefix: "" } as object);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining("adapters ignore the option keyPrefix")],
-  ]);
-});
+it.each(["keyPrefix", "ttlMs", "minReplica"])(
+  "the adapter refuses the option %s, but not its client's configuration",
+  (name) => {
+    const { signal } = new AbortController();
+    const configuration = { url: "http://127.0.0.1:1", token: "unused", signal, timeoutMs: 250 };
+    const redis = new Redis(configuration);
+    expect(() => upstashNode(redis, { ...configuration, [name]: 1 })).toThrow(
+      `${name} is not an option of an adapter`,
+    );
+  },
+);

@@ -1,5 +1,3 @@
-import { warnOnce } from "../runtime/warn.ts";
-
 /** How many replicas have to acknowledge a script, and how long they may take. */
 export interface Replication {
   readonly minReplicas: number;
@@ -25,10 +23,6 @@ const WAIT_SHARE = 0.4;
  */
 export function resolveReplication(options: ReplicationOptions): Replication | undefined {
   const { minReplicas = 0, timeoutMs = USUAL_TIMEOUT_MS } = options;
-  const misspelt = Object.keys(options).find(
-    (name) => /replica/i.test(name) && name !== "minReplicas",
-  );
-  if (misspelt) warnOnce(`the option ${misspelt} of a node is ignored: did you mean minReplicas?`);
   const rule = "minReplicas must be a whole number of at least 0";
   if (typeof minReplicas !== "number") throw new TypeError(`${rule}, got a ${typeof minReplicas}`);
   if (!Number.isSafeInteger(minReplicas) || minReplicas < 0)

@@ -14,7 +14,6 @@ import {
 } from "@redlatch/test-servers";
 import { upstashNode } from "@redlatch/upstash";
 import { Redis as Upstash } from "@upstash/redis";
-import { Redis } from "ioredis";
 import { afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import {
   adapters,
@@ -498,10 +497,10 @@ describe.each(adapters)("beside the user's client of $driver", ({ open }) => {
 
 it("two copies of the package print a warning once", async () => {
   const warnings = collectWarnings();
-  const client = new Redis(1, "127.0.0.1", { lazyConnect: true });
   for (let copy = 0; copy < 2; copy++) {
     vi.resetModules();
-    (await import("@redlatch/ioredis")).ioredisNode(client, { replicas: 1 } as never);
+    const { supervisedNode } = await import("@redlatch/driver");
+    supervisedNode("cache", vi.fn(), { client: {} } as never);
   }
-  expect(warnings).toEqual([expect.stringContaining("did you mean minReplicas")]);
+  expect(warnings).toEqual([expect.stringContaining("ignores the option client")]);
 });

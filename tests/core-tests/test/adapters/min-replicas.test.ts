@@ -15,7 +15,7 @@ import { Redis as Upstash } from "@upstash/redis";
 import { Cluster, Redis } from "ioredis";
 import { createClient, createSentinel } from "redis";
 import { describe, expect, it } from "vitest";
-import { adapters, asApp, clientsAndPools, collectWarnings, send, startServer } from "./clients.ts";
+import { adapters, asApp, clientsAndPools, send, startServer } from "./clients.ts";
 import { countCalls, cutReplicas, lockOver, startPair } from "./masters.ts";
 
 /** Its replicas get two seconds, which is enough on a busy machine. */
@@ -205,12 +205,6 @@ it("a node without the option is not blocked by the WAIT of another node of its 
   expect(await lockOver(client.createNode({ minReplicas: 0 })).using("b", () => "done")).toBe(
     "done",
   );
-});
-
-it("a misspelt minReplicas is not ignored in silence", () => {
-  const warnings = collectWarnings();
-  nodeRedisNode(createClient(), { minReplica: 1 } as object);
-  expect(warnings).toEqual([expect.stringContaining("did you mean minReplicas?")]);
 });
 
 it.each([-1, 1.5, Number.NaN, Infinity, "1", true])("a minReplicas of %o is refused", (value) => {

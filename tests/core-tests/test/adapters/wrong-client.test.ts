@@ -1,10 +1,10 @@
 import { ioredisNode } from "@redlatch/ioredis";
-import { nodeRedisNode } from "@redlatch/redis";
+import { type NodeRedisClient, nodeRedisNode } from "@redlatch/redis";
 import { upstashNode } from "@redlatch/upstash";
 import { Redis as Upstash } from "@upstash/redis";
 import { Cluster, Redis } from "ioredis";
 import { createClient, createClientPool, createCluster, createSentinel } from "redis";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 
 const address = { host: "127.0.0.1", port: 1 };
 
@@ -52,3 +52,25 @@ it.each(pairs.filter(({ adapter, right }) => adapter !== right))(
     expect(make).toThrow(new RegExp(`use ${right}$`));
   },
 );
+
+describe.each<[string, (keyPrefix: string) => NodeRedisClient]>([
+  ["client", (keyPrefix) => createClient({ socket: address, keyPrefix })],
+  ["pool", (keyPrefix) => createClientPool({ socket: address, keyPrefix })],
+  ["cluster", (keyPrefix) => createCluster({ rootNodes: [{ socket: address }], keyPrefix })],
+  [
+    "sentinel",
+    (keyPrefix) => createSentinel({ name: "main", sentinelRootNodes: [address], keyPrefix }),
+  ],
+])("a %s of node-redis", (_, create) => {
+  it("nodeRedisNode refuses a client with keyPrefix, and its first fix leaves the locks in place", () => {
+    const makeNode = () => nodeRedisNode(create("shop:"));
+    expect(makeNode).toThrow(TypeError);
+    expect(makeNode).toThrow(
+      /"shop:".*without keyPrefix, which leaves the locks where they are.*stop the old processes first/,
+    );
+  });
+
+  it("nodeRedisNode accepts a client whose keyPrefix is empty", () => {
+    expect(() => nodeRedisNode(create(""), { keyPrefix: "" } as object)).not.toThrow();
+  });
+});
