@@ -3,13 +3,17 @@ import { editMessage, visitErrors } from "./visit-errors.ts";
 /** A server that does not know a command repeats its arguments. */
 const REPEATED_LOGIN = /(unknown command .(?:auth|hello).), with args beginning with:.*/gi;
 
+/** Deno's `URL` and Node's `fetch` repeat a URL that they refuse. */
+const REPEATED_URL = /(Invalid URL|parse URL|URL that includes credentials)(?:: | from ).*/g;
+
 /**
- * Removes the arguments of a refused login from a client's error and from those inside it, and returns the same error.
- * ioredis rejects all waiting commands with the error of its login. The adapters clean their own errors, so this is for
- * the replacements and for nodes from `defineNode`, which send on the user's connection. Never throws.
+ * Removes the arguments of a refused login, and a refused URL, from a client's error and from those inside it. Returns
+ * the same error. ioredis rejects all waiting commands with the error of its login, which concerns the replacements and
+ * nodes from `defineNode`, as they send on the user's connection. Never throws.
  */
 export function removePassword<Thrown>(error: Thrown): Thrown {
   visitErrors(error, removeLogin);
+  visitErrors(error, removeUrl);
   return error;
 }
 
@@ -19,4 +23,9 @@ function removeLogin(error: Error & { readonly command?: { readonly name?: strin
   const name = error.command?.name;
   if (name === "auth" || name === "hello") Reflect.set(error, "command", { name, args: [] });
   editMessage(error, (text) => text.replace(REPEATED_LOGIN, "$1"));
+}
+
+function removeUrl(error: Error & { readonly code?: unknown }): void {
+  if (error.code === "ERR_INVALID_URL") Reflect.deleteProperty(error, "input");
+  editMessage(error, (text) => text.replace(REPEATED_URL, "$1"));
 }
