@@ -11,7 +11,7 @@ import {
   type Supervisor,
 } from "@redlatch/connection";
 import type { Command, SendOptions } from "@redlatch/core";
-import { errorFields, isNotSent, isRedirection } from "@redlatch/core/internal";
+import { errorFields, isNotSent, isRedirection, removePassword } from "@redlatch/core/internal";
 import {
   borrowClient,
   type Client,
@@ -59,7 +59,7 @@ export class Router {
     // Without a listener, an error would end the process.
     for (const event of ["error", "node-error"])
       driver.on(event, (cause) => {
-        this.#cause = cause;
+        this.#cause = removePassword(cause);
         this.#search().stop?.();
       });
   }
@@ -172,7 +172,7 @@ export class Router {
       if (isCluster(driver)) await new Promise((resolve) => driver.once("connect", resolve));
       else this.#lent = await borrowClient(driver);
     } catch (cause) {
-      this.#cause = cause;
+      this.#cause = removePassword(cause);
     }
   }
 }
