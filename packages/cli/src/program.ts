@@ -34,8 +34,8 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
     .helpCommand("help [command]", "print the help of a command")
     .configureOutput({
       writeOut: (text) => terminal.stdout.write(text),
-      // Commander repeats arguments that it does not know, and one may be an address with a password.
-      writeErr: (text) => terminal.stderr.write(withoutValues(text)),
+      writeErr: (text) => terminal.stderr.write(text),
+      outputError: (text, write) => write(printableUsageError(text)),
     })
     .configureHelp({ subcommandTerm: (command) => `${command.name()} ${command.usage()}` })
     .exitOverride();
@@ -91,6 +91,15 @@ function reportError(
 
 const failureReason = (vote: Vote): readonly string[] =>
   vote.outcome === "failed" && vote.cause.cause instanceof Error ? [vote.cause.cause.message] : [];
+
+/** The line ends in an error of commander that are its own: before a suggestion, and at the end. */
+const ERROR_ENDING = /(?:\n\(Did you mean [\w ,-]+\?\))?\n$/;
+
+/** Commander repeats the arguments that it refuses. One may have control characters, or be an address with a password. */
+function printableUsageError(text: string): string {
+  const [ending = ""] = ERROR_ENDING.exec(text) ?? [];
+  return printable(withoutValues(text.replace(ERROR_ENDING, ""))) + ending;
+}
 
 /**
  * Cuts an unknown option or command down to its name, and also an option that was taken for the value of another one.

@@ -28,6 +28,14 @@ it("on real servers, the demo simulates its faults in front of them and touches 
   await expect.poll(keys).toEqual(pool.servers.map(() => ["lock:somebody"]));
 });
 
+it("the demo prints no control characters from the address of a server", async () => {
+  const nodes = [...pool.servers.slice(1).map(({ url }) => url), "unix:///missing/a%1b[2J.sock"];
+  const terminal = captureTerminal();
+  await run(["demo", "--seconds", "6", "--nodes", nodes.join(",")], terminal);
+  expect(terminal.text()).toContain("a\\u001b[2J.sock does not answer");
+  expect(terminal.text()).not.toContain("\u001b");
+});
+
 it("on real servers, the demo finds no proof and exits with 1 if somebody deletes the lock's keys", async () => {
   const terminal = captureTerminal();
   const flushing = setInterval(() => {

@@ -8,8 +8,8 @@ export function reasonText(cause: Error): string {
   return withoutSecrets(text);
 }
 
-/** Hides the user and the password in what follows the `//` of an address. */
-export const hideCredentials = (address: string): string => address.replace(/^.*@/, "***@");
+/** Hides the user and the password in what follows the `//` of an address. The core may have cut it before its `@`. */
+export const hideCredentials = (address: string): string => address.replace(/^.+([@…])/, "***$1");
 
 /** Removes credentials from an error's message. A server that does not know AUTH or HELLO repeats their arguments. */
 export const withoutSecrets = (message: string): string =>

@@ -1,4 +1,3 @@
-import { printable } from "../terminal/printable.ts";
 import { type LockList, SCHEDULED_PREFIX, SEARCH_MS } from "./list-locks.ts";
 
 export const HIGHEST_LIMIT = 100_000;
@@ -12,7 +11,7 @@ interface ListRequest {
 /** Says why a list may be incomplete, and how to see the rest. */
 export function listNotices(found: LockList, request: ListRequest): readonly string[] {
   const { failures, omitted, stoppedBy } = found;
-  const notices = failures.map(({ node, reason }) => `${node} fails: ${printable(reason)}`);
+  const notices = failures.map(({ node, reason }) => `${node} fails: ${reason}`);
   if (omitted.count > 0)
     notices.push(`${omittedText(omitted)}. To list them, ${omittedAdvice(found, request)}`);
   if (stoppedBy === "limit") notices.push(`there may be more locks: ${limitAdvice(request)}`);

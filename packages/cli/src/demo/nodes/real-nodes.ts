@@ -2,6 +2,7 @@ import type { RedisNode } from "@redlatch/core";
 import type { Address } from "../../connection/address.ts";
 import type { Link } from "../../connection/link.ts";
 import { openLink } from "../../connection/open-link.ts";
+import { printable } from "../../terminal/printable.ts";
 import type { NodeSet } from "./node-set.ts";
 import { Switch } from "./switch.ts";
 
@@ -17,7 +18,7 @@ export function realNodes(addresses: readonly Address[]): NodeSet {
       });
       links.push(link);
       const { node } = link;
-      switches[index] ??= new Switch(node.name);
+      switches[index] ??= new Switch(printable(node.name));
       return switches[index].guard(node);
     });
   // The first connections are used by the observer. Their nodes have the names.
