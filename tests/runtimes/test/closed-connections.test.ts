@@ -1,4 +1,4 @@
-import { type RealServer, restServer, startServers } from "@redlatch/test-servers";
+import { type RealServer, type RestServer, restServer, startServers } from "@redlatch/test-servers";
 import { beforeAll, beforeEach, expect, it } from "vitest";
 import { runProgram } from "../src/run-program.ts";
 import { bun, deno, node, type Runtime } from "../src/runtimes.ts";
@@ -99,6 +99,19 @@ it.each([newestNode, deno])("on $name, a try names an untrusted certificate", as
   expect(result).toMatchObject({ error: expect.stringContaining("certificate") });
 });
 
+/** Starts a database that executes the release of a key, and then resets the connection instead of answering. */
+async function startDroppingDatabase(): Promise<RestServer> {
+  let commands = 0;
+  const database = await restServer(server, {
+    onExecuted(command) {
+      if (!command.includes(KEY)) return;
+      commands++;
+      if (commands === RELEASE) database.dropReplies(1);
+    },
+  });
+  return database;
+}
+
 it.each([
   { runtime: newestNode, release: "unreachable" },
   { runtime: bun, release: "unreachable" },
@@ -107,19 +120,23 @@ it.each([
 ])(
   "on $runtime.name, a release reports no loss if its connection is reset before the answer",
   async ({ runtime, release }) => {
-    let commands = 0;
-    await using database = await restServer(server, {
-      onExecuted(command) {
-        if (!command.includes(KEY)) return;
-        commands++;
-        if (commands === RELEASE) database.dropReplies(1);
-      },
-    });
+    await using database = await startDroppingDatabase();
     const result = await takeLock(runtime, database.url, database.token);
     expect(result).toEqual({ attempts: ["won"], release });
     expect(await server.command("EXISTS", KEY)).toBe(0);
   },
 );
+
+it("on Deno, redlatch run succeeds if the connection of its release is reset before the answer", async () => {
+  // Loads the scripts, so that the acquisition and the release take one request each.
+  await using plain = await restServer(server);
+  await takeLock(newestNode, plain.url, plain.token);
+  await using database = await startDroppingDatabase();
+  const env = { REDLATCH_NODES: database.url.replace("//", `//:${database.token}@`) };
+  const args = ["node_modules/redlatch/dist/cli.js", "run", "job", "--", "echo", "done"];
+  expect(await runProgram({ ...deno, env }, ...args)).toBe("done\n");
+  expect(await server.command("EXISTS", KEY)).toBe(0);
+});
 
 it.each([newestNode, bun])("on $name, a release reports that its key is gone", async (runtime) => {
   let commands = 0;

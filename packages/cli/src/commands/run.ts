@@ -1,5 +1,5 @@
 import type { Lease } from "@redlatch/core";
-import { MOST_PERMITS } from "@redlatch/core/internal";
+import { getLeaseState, MOST_PERMITS } from "@redlatch/core/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { describeHolders } from "../acquisition/describe-holders.ts";
 import { reportProgress } from "../acquisition/report-progress.ts";
@@ -147,7 +147,9 @@ async function run(
     const restMs = minHoldMs - (performance.now() - startMs);
     await coverMinHold(lease, restMs);
     progress?.noteKept(restMs);
-    if ((await lease.release({ minHoldMs })) !== "expired") return exitCode;
+    const outcome = await lease.release({ minHoldMs });
+    // A release that was sent twice also finds no key, but the core reports no loss for it.
+    if (outcome !== "expired" || !getLeaseState(lease).notice.loss) return exitCode;
     throw lostError(lock, `was lost during the command, which ended with ${exitCode}`);
   };
   try {
