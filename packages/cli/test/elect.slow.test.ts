@@ -34,3 +34,14 @@ it("elect runs the command on one candidate, and on the next one when that ends"
   const lines = observer.said.stdout.trim().split("\n");
   expect(JSON.parse(lines[1]!)).toEqual({ leader: "first", term: firstTerm });
 });
+
+it("elect exits with the code of its command if only the release finds the term lost", async () => {
+  const command = ["sh", "-c", "trap 'exit 3' USR2; echo pid $$; while sleep 0.1; do :; done"];
+  const args = ["elect", "--ttl", "5m", "report", "--", ...command];
+  const { said, hears, closed } = startRedlatch(args, locks.environment);
+  const pid = Number(await hears(/pid (\d+)/));
+  for (const server of locks.servers) await server.flush();
+  process.kill(pid, "SIGUSR2");
+  expect(await closed).toEqual([3, null]);
+  expect(said.stderr).toBe("");
+});

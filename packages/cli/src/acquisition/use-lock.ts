@@ -32,7 +32,14 @@ export async function useLock(
   const { redlock } = connection;
   const { wait, ttl, owner } = options;
   const lock = chooseLock(redlock, resource, options);
-  const settings = { ttlMs: ttl, maxHoldMs: Infinity, owner, signal: terminal.interrupted };
+  const settings = {
+    ttlMs: ttl,
+    maxHoldMs: Infinity,
+    owner,
+    signal: terminal.interrupted,
+    // The work reports a loss itself, with its own exit code.
+    onLost: "return",
+  } as const;
   // If several machines start at the same moment, one of them gets the lock.
   const tryLock = async (): Promise<number | undefined> => {
     const result = await lock.tryUsing(settings, work);

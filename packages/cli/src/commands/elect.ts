@@ -119,7 +119,8 @@ async function elect(
     election.on("error", ({ error }) => say(terminal, reasonText(error as Error)));
     // Rejects if too many servers time out or fail. `run` would wait for them.
     await election.leader();
-    await election.run(lead, { once: true, signal: terminal.interrupted });
+    // `lead` reports a loss itself, with its own exit code.
+    await election.run(lead, { once: true, onLost: "return", signal: terminal.interrupted });
     terminal.interrupted.throwIfAborted();
     return exitCode;
   } catch (error) {

@@ -15,7 +15,9 @@ export function lockedSection(
       retryDelayMs: 20,
       signal,
       fencing: true,
-    };
+      // The race counts only the losses that keep a worker from writing.
+      onLost: "return",
+    } as const;
     return createRedlock(worker).using(resource, options, work);
   };
 }
