@@ -9,6 +9,7 @@ export type ScriptKind =
   | "acquire"
   | "extend"
   | "release"
+  | "check"
   | "look"
   | "record"
   | "leader"
@@ -38,6 +39,7 @@ const byKind: Record<ScriptKind, Script[]> = {
   ],
   extend: [EXTEND, lua.READER_EXTEND, lua.ONCE_EXTEND],
   release: [RELEASE, lua.PERMIT_RELEASE, lua.READER_RELEASE, lua.ONCE_STORE, lua.BY_OWNER_RELEASE],
+  check: [lua.MUTEX_CHECK],
   look: [READ_HOLDER, lua.READER_READ, lua.READER_LIST],
   record: [lua.ELECTION_WRITE_RECORD],
   leader: [lua.ELECTION_READ_LEADER],

@@ -11,8 +11,11 @@ const KEY = "office";
 const TERM_MS = 20_000;
 const LARGEST = String(2n ** 63n - 1n);
 
-/** The reply of all scripts while there is no leader. */
+/** The reply of all scripts that find no leader and elect none. */
 export const VACANT = /^0 -2 \d{16} 0 $/;
+
+/** The reply to a resignation that has ended a term. */
+export const RESIGNED = /^1 -2 \d{16} 0 $/;
 
 /** Defines the cases that run both in memory and on real servers. Each one needs an empty server. */
 export function testCounterElection(send: Send): void {
@@ -126,9 +129,9 @@ export function testCounterElection(send: Send): void {
 
   it("the office can be given up by its leader, and by nobody else", async () => {
     await campaign("a");
-    expect(await run(RESIGN, "b")).toMatch(/ a$/);
+    expect(await run(RESIGN, "b")).toMatch(/^0 .* a$/);
     expect(await campaign("b")).toBe("0");
-    expect(await run(RESIGN, "a")).toMatch(VACANT);
+    expect(await run(RESIGN, "a")).toMatch(RESIGNED);
     expect(await campaign("b")).toBe("1");
   });
 

@@ -1,5 +1,5 @@
 import { beforeEach, expect, it } from "vitest";
-import { testCounterElection, VACANT } from "./counter-election-cases.ts";
+import { RESIGNED, testCounterElection, VACANT } from "./counter-election-cases.ts";
 import { NO_TIME, ScriptNode, START_MS, scripts } from "./setup.ts";
 
 let node: ScriptNode;
@@ -29,15 +29,21 @@ it("a leader's term is the node's time of its election, and a renewal keeps it",
 it("only the leader's resignation wakes the candidates, and only once", () => {
   campaign("a");
   node.expectNoChange(() => expect(resign("b")).toMatch(/^0 1000 .* a$/));
-  expect(resign("a")).toMatch(VACANT);
+  expect(resign("a")).toMatch(RESIGNED);
   expect(node.published).toEqual(["office"]);
+  node.expectNoChange(() => expect(resign("a")).toMatch(VACANT));
+});
+
+it("a resignation after the end of the term says that the leader no longer had the office", () => {
+  campaign("a");
+  node.advance(1_001);
   node.expectNoChange(() => expect(resign("a")).toMatch(VACANT));
 });
 
 it("a resignation succeeds if the node forbids PUBLISH", () => {
   campaign("a");
   node.forbid("PUBLISH");
-  expect(resign("a")).toMatch(VACANT);
+  expect(resign("a")).toMatch(RESIGNED);
   expect(node.dump()).toEqual({});
 });
 

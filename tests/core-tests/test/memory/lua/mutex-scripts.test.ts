@@ -29,6 +29,7 @@ const repair = (keys: string[], ...args: Argument[]) =>
 const release = (keys: string[], ...args: Argument[]) =>
   node.run(scripts.MUTEX_RELEASE, keys, ...args);
 const read = (keys: string[], ...args: Argument[]) => node.run(scripts.MUTEX_READ, keys, ...args);
+const check = (keys: string[], value: string) => node.run(scripts.MUTEX_CHECK, keys, value);
 
 describe.each([
   ["an acquisition", acquire],
@@ -202,6 +203,28 @@ it("a release wakes the first waiter", () => {
   expect(Object.keys(node.dump())).toEqual(["line"]);
   expect(node.published).toEqual([wakeChannel(1)]);
 });
+
+it.each([[["a"]], [BOTH]])(
+  "a check of %j confirms the caller's keys, and changes nothing",
+  (keys) => {
+    acquire(keys, "mine", 1_000);
+    node.advance(400);
+    node.expectNoChange(() => expect(check(keys, "mine")).toBe(1));
+  },
+);
+
+it.each([
+  ["a", "b"],
+  ["b", "a"],
+])(
+  "a check fails if the key %s is missing or has another holder, and changes nothing",
+  (key, kept) => {
+    node.set(kept, "mine", 1_000);
+    node.expectNoChange(() => expect(check(BOTH, "mine")).toBe(0));
+    node.set(key, "other", 500);
+    node.expectNoChange(() => expect(check(BOTH, "mine")).toBe(0));
+  },
+);
 
 it("a read reports the shortest TTL of the caller's keys, or nothing if one is missing", () => {
   node.set("a", "mine", 400);
