@@ -148,7 +148,7 @@ it("close waits for work that ends in time, and releases its lock", async () => 
   expect(closed.state).toBe("pending");
   expect(setup.values()).toContain("t1");
   await setup.clock.advance(1);
-  expect(work).toMatchObject({ value: "ended", atMs: 710 });
+  expect(work).toMatchObject({ error: { code: "CLOSED", value: "ended" }, atMs: 710 });
   expect(closed).toMatchObject({ state: "resolved", atMs: 710 });
   expect(setup.keys()).toEqual([]);
   expect(setup.clock.pendingTimers).toBe(0);
@@ -189,7 +189,7 @@ it("close leaves the keys of work that still runs after graceMs to expire, and n
   expect(setup.sent("extend")).toHaveLength(extensions);
   expect(setup.keys()).toEqual([]);
   await setup.clock.advance(60_000);
-  expect(work.state).toBe("resolved");
+  expect(work.error).toMatchObject({ code: "LEASE_LOST" });
 });
 
 it("close waits 5 s by default", async () => {

@@ -86,7 +86,7 @@ it("handing over a lease that is no longer held throws", async () => {
   const released = await setup.run(setup.redlock().acquire("a"));
   await setup.release(released);
   expect(() => released.handOver()).toThrow(expect.objectContaining({ code: "LEASE_LOST" }));
-  const expired = await setup.run(setup.redlock({ ttlMs: 100 }).acquire("a"));
+  const expired = await setup.run(setup.redlock().acquire("a", { ttlMs: 100 }));
   await setup.clock.advance(100);
   expect(() => expired.handOver()).toThrow(expect.objectContaining({ code: "LEASE_LOST" }));
   const given = await setup.run(setup.redlock().acquire("a"));

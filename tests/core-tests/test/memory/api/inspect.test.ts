@@ -125,7 +125,7 @@ it("forceRelease ends a lease of the same Redlock, which is reported at once", a
   expect(lease.isHeld()).toBe(false);
   expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
   expect(losses).toHaveLength(1);
-  await setup.clock.settle();
+  await setup.clock.advance(1);
   expect(setup.clock.pendingTimers).toBe(0);
 });
 

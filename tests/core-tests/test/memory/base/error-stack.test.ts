@@ -92,7 +92,7 @@ it.each<[what: string, use: (lease: Lease) => unknown]>([
   ["handOver", (lease) => lease.handOver()],
 ])("the error of lease.%s names its caller, though a timer found the loss", async (_, use) => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: false });
   const lease = await setup.run(redlock.acquire("a"));
   await setup.clock.advance(2_000);
   expect(lease.signal.aborted).toBe(true);

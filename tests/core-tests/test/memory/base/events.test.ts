@@ -190,7 +190,7 @@ it("a listener that subscribes again during an event is called once for that eve
 
 it("the event `error` reports every failure of a node and every loss of a lease, as an Error", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock();
+  const redlock = setup.redlock({ autoExtend: false });
   const errors = heard(redlock, "error");
   const losses = heard(redlock, "lost");
   setup.node(1).fault = refused;

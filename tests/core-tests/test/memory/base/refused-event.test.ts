@@ -152,7 +152,7 @@ it("`handedOver` ends a lease that another process takes over", async () => {
 
 it("the events of one call have the same `resources` object, and those of another call have not", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: false });
   const calls = new Map<readonly string[], string[]>();
   const names = ["waiting", "attempt", "acquired", "extended", "lost", "released"] as const;
   for (const name of names)

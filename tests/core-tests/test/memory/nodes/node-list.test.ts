@@ -327,7 +327,7 @@ it("a node that hung is compared when it is back, and its list is remembered whe
   expect(await useEach(setup, [client])).toEqual([0]);
   setup.node(2).listFault = undefined;
   await setup.clock.advance(1_000);
-  await setup.run(client.redlock.tryAcquire("b").catch(() => {}));
+  await setup.run(client.redlock.tryAcquire("b", { autoExtend: false }).catch(() => {}));
   await setup.clock.settle();
   expect(await setup.failure(client.redlock.acquire("a"))).toMatchObject(MISMATCH);
   setup.node(2).listFault = lost;

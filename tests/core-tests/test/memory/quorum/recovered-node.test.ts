@@ -22,7 +22,8 @@ async function recover() {
 
 it("a recovered node gets all locks of the first burst after an idle time, and no other command", async () => {
   const { setup, redlock } = await recover();
-  const leases = await setup.run(Promise.all(["a", "b", "c"].map((name) => redlock.acquire(name))));
+  const calls = ["a", "b", "c"].map((name) => redlock.acquire(name, { autoExtend: false }));
+  const leases = await setup.run(Promise.all(calls));
   expect(setup.keys()).toHaveLength(9);
   await setup.clock.advance(5_000);
   expect(kindsAt(setup, 0)).toEqual(["acquire", "acquire", "acquire"]);

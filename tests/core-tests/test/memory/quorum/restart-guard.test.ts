@@ -140,7 +140,7 @@ it.each([
     const options = { fencing, ttlMs: maxTtlMs, restartGuard: { maxTtlMs } };
     const holder = await guarded(setup, options);
     const rival = setup.redlock(options);
-    const lease = await setup.run(holder.acquire("a"));
+    const lease = await setup.run(holder.acquire("a", { autoExtend: false }));
     for (const { memory } of setup.nodes.slice(0, 2)) memory.restart();
     for (let elapsedMs = 0; elapsedMs < quarantineMs; elapsedMs += 1_000) {
       expect(lease.isHeld()).toBe(elapsedMs < maxTtlMs);

@@ -4,7 +4,10 @@ import { Deployment } from "../deployment.ts";
 
 const HOUR_MS = 3_600_000;
 
-/** Starts the jobs together. Each blocks the process for its time. Resolves with their results or error codes. */
+/**
+ * Starts the jobs together. Each blocks the process for its time. Resolves with their results or error codes. A job
+ * that blocks past its own lock has run, and ends with LEASE_LOST.
+ */
 async function runTogether({ clock }: Deployment, redlock: Redlock, blockTimes: number[]) {
   const calls = blockTimes.map((blockMs, index) =>
     runScheduled(redlock, `job:${index}`, "1", () => clock.freeze(blockMs)).then(
@@ -21,21 +24,22 @@ it.each([1, 3])(
     const deployment = new Deployment(nodes);
     const blockTimes = [...Array(9).fill(61_000), 0];
     const results = await runTogether(deployment, deployment.redlock(), blockTimes);
-    expect(results).toEqual(Array(10).fill("ran"));
+    expect(results).toEqual([...Array(9).fill("LEASE_LOST"), "ran"]);
   },
 );
 
 it("a job runs if its grant arrives together with the grant of a job that blocks the process", async () => {
   const deployment = new Deployment(1);
   const redlock = new Redlock(deployment.servers, { clock: deployment.clock });
-  expect(await runTogether(deployment, redlock, [40_000, 40_000, 0])).toEqual(Array(3).fill("ran"));
+  const results = await runTogether(deployment, redlock, [40_000, 40_000, 0]);
+  expect(results).toEqual(["LEASE_LOST", "LEASE_LOST", "ran"]);
 });
 
 it("a job whose lock is used up ten times throws", async () => {
   const deployment = new Deployment(1);
   const redlock = new Redlock(deployment.servers, { clock: deployment.clock });
   const results = await runTogether(deployment, redlock, Array(11).fill(61_000));
-  expect(results).toEqual([...Array(10).fill("ran"), "QUORUM_UNREACHABLE"]);
+  expect(results).toEqual([...Array(10).fill("LEASE_LOST"), "QUORUM_UNREACHABLE"]);
 });
 
 it("a retry that overtakes the release of its earlier try throws, and reports no overlap", async () => {
@@ -51,7 +55,7 @@ it("a retry that overtakes the release of its earlier try throws, and reports no
     const redlock = new Redlock([pool], { clock: deployment.clock, keyPrefix: `${round}:` });
     for (const result of await runTogether(deployment, redlock, [61_000, 0])) heard.add(result);
   }
-  expect([...heard].sort()).toEqual(["QUORUM_UNREACHABLE", "ran"]);
+  expect([...heard].sort()).toEqual(["LEASE_LOST", "QUORUM_UNREACHABLE", "ran"]);
 });
 
 it.each([2, 3, 4])(

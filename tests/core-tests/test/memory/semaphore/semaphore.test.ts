@@ -287,7 +287,7 @@ it("close ends the waits and aborts the leases of a semaphore", async () => {
   const waiting = setup.watch(semaphores[0].acquire());
   await setup.run(redlocks[0].close());
   expect(isRedlockError(waiting.error, "CLOSED")).toBe(true);
-  expect(work.state).toBe("resolved");
+  expect(isRedlockError(work.error, "CLOSED")).toBe(true);
   await setup.release(await setup.run(semaphores[1].tryAcquire()));
 });
 

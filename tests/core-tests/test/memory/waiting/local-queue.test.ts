@@ -210,7 +210,7 @@ it("the local queue moves on when the first call gives up", async () => {
 
 it("the local queue moves on when a lease is lost instead of released", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: false });
   const lease = await setup.run(redlock.acquire("a"));
   const next = setup.watch(redlock.acquire("a"));
   await setup.clock.advance(987);

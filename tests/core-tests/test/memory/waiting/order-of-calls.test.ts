@@ -254,7 +254,8 @@ it("waiters lose their order if the servers restart without their data", async (
   deployment.clock.after(2_000, () => {
     for (const server of deployment.servers) server.restart();
   });
-  const calls = EIGHT.map(() => lock(createProcess()));
+  // The first call loses its lock in the restart.
+  const calls = EIGHT.map(() => lock(createProcess({ onLost: "return" })));
   const order = await runCalls(calls, ALL_WAIT);
   expect(order).not.toEqual(EIGHT);
   expect(order.toSorted()).toEqual(EIGHT);

@@ -330,7 +330,7 @@ it("a release notifies other processes if close ends the next call in its proces
   await setup.run(one.close());
   await setup.clock.advance(10);
   expect([working, next, waiter].map(({ state }) => state)).toEqual([
-    "resolved",
+    "rejected",
     "rejected",
     "resolved",
   ]);

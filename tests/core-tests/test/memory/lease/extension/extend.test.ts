@@ -13,7 +13,7 @@ it("an extension is sent during the call, so that blocking work after it cannot 
 
 it("an extension moves the deadline to ttl - drift from its start, and raises the TTL of every key", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock().acquire("a"));
+  const lease = await setup.run(setup.redlock({ autoExtend: false }).acquire("a"));
   const startMs = lease.deadline - 9_898;
   await setup.clock.advance(4_000);
   await setup.run(lease.extend());
@@ -75,7 +75,7 @@ it("two simultaneous extensions by addMs add twice, one after the other", async 
 
 it("an extension that executes late takes nothing from a longer one that came before it", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 10_000 }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 10_000, autoExtend: false }).acquire("a"));
   setup.node(0).fault = only("extend", first(1, late(setup.clock, 5_000)));
   await setup.run(lease.extend(2_000));
   await setup.run(lease.extend(60_000));
@@ -115,7 +115,7 @@ it("a lease does not outlive its keys after an extension to a shorter TTL whose 
 
 it("an extension that ends after the deadline is a loss, whatever the nodes answer", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 1_000, nodeTimeoutMs: 500 });
+  const redlock = setup.redlock({ ttlMs: 1_000, nodeTimeoutMs: 500, autoExtend: false });
   const lease = await setup.run(redlock.acquire("a"));
   await setup.clock.advance(900);
   for (const node of setup.nodes) node.fault = only("extend", slowReply(setup.clock, 200));
@@ -130,7 +130,7 @@ it("an extension that ends after the deadline is a loss, whatever the nodes answ
 
 it("an extension after the deadline is a loss without a command", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 1_000 }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 1_000, autoExtend: false }).acquire("a"));
   await setup.clock.advance(988);
   const error = await setup.failure(lease.extend());
   expect(error).toMatchObject({ code: "LEASE_LOST", resources: ["a"] });
@@ -331,7 +331,7 @@ it("a release waits for an extension in flight for one node timeout at most", as
 
 it("the release of an expired lease resolves with `expired` and reports no error", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 1_000 }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 1_000, autoExtend: false }).acquire("a"));
   await setup.clock.advance(2_000);
   expect(await setup.release(lease)).toBe("expired");
 });
@@ -378,7 +378,7 @@ it("a release resolves with `unreachable` if no node answers", async () => {
 
 it("an extension by addMs changes the TTL neither of the next extension nor of automatic ones", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 3_000 }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 3_000, autoExtend: false }).acquire("a"));
   await setup.clock.advance(2_800);
   await setup.run(lease.extend({ addMs: 100 }));
   expect(lease.remainingMs()).toBeLessThan(300);

@@ -8,7 +8,7 @@ it.each([10, 20, 999, 1_000, 1_001, 10_000, 3_600_000])(
   async (ttlMs) => {
     const setup = createSetup(3);
     setup.quietAfterMs = ttlMs + 1_000;
-    const lease = await setup.run(setup.redlock({ ttlMs }).acquire("a"));
+    const lease = await setup.run(setup.redlock({ ttlMs, autoExtend: false }).acquire("a"));
     const validityMs = ttlMs - Math.ceil(ttlMs * 0.01) - 2;
     let abortedAtMs: number | undefined;
     lease.signal.addEventListener("abort", () => {
@@ -43,7 +43,7 @@ it("a lease aborts its signal exactly at the deadline while a majority hangs", a
 
 it("a lease that expires is undone on all nodes", async () => {
   const setup = createSetup();
-  await setup.run(setup.redlock({ ttlMs: 1_000 }).acquire("a"));
+  await setup.run(setup.redlock({ ttlMs: 1_000, autoExtend: false }).acquire("a"));
   await setup.clock.advance(988);
   expect(setup.sent("release")).toHaveLength(5);
   expect(setup.keys()).toEqual([]);
@@ -52,7 +52,9 @@ it("a lease that expires is undone on all nodes", async () => {
 
 it("a lease that expires leaves its keys alone with keepLostKeys", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 1_000, keepLostKeys: true }).acquire("a"));
+  const lease = await setup.run(
+    setup.redlock({ ttlMs: 1_000, keepLostKeys: true, autoExtend: false }).acquire("a"),
+  );
   await setup.clock.advance(988);
   expect(lease.isHeld()).toBe(false);
   expect(setup.sent("release")).toEqual([]);
@@ -68,7 +70,8 @@ it("`using` leaves the keys of a lost lease alone with keepLostKeys, as another 
     for (const node of setup.nodes) node.memory.execute(["PEXPIRE", "lock:a", "5000"]);
     await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
   };
-  await setup.run(setup.redlock().using("a", options, work));
+  const error = await setup.failure(setup.redlock().using("a", options, work));
+  expect(error).toMatchObject({ code: "LEASE_LOST" });
   expect(setup.values()).toEqual(["t1", "t1", "t1"]);
   await setup.clock.advance(3_001);
 });
@@ -83,7 +86,7 @@ it("`using` waits for a release that the work has begun, also with keepLostKeys"
 
 it("a lease that expires is reported by one event", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 1_000 });
+  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: false });
   const losses = heard(redlock, "lost");
   const lease = await setup.run(redlock.acquire("a"));
   await setup.clock.advance(5_000);
@@ -178,7 +181,7 @@ it("a lease ends by the wall clock if the machine sleeps and the monotonic clock
 
 it("a lease ends by the monotonic clock if the wall clock is set back", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock().acquire("a"));
+  const lease = await setup.run(setup.redlock({ autoExtend: false }).acquire("a"));
   setup.clock.jumpWall(-3_600_000);
   await setup.clock.advance(9_897);
   expect(lease.isHeld()).toBe(true);

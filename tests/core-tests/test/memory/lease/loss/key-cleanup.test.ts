@@ -122,11 +122,14 @@ it("with keepLostKeys, the keys also stay after the work has returned", async ()
 
 it("the last key of a lease that a majority has denied is deleted while the work runs", async () => {
   const setup = createSetup(3);
-  const values = setup.redlock().using("a", async (lease) => {
+  const call = setup.redlock().using("a", async (lease) => {
     for (const index of [0, 1]) setup.node(index).memory.execute(["DEL", "lock:a"]);
     await lease.extend().catch(() => {});
     await new Promise<void>((resolve) => setup.clock.after(100, resolve));
     return setup.values();
   });
-  expect(await setup.run(values)).toEqual([null, null, null]);
+  expect(await setup.failure(call)).toMatchObject({
+    code: "LEASE_LOST",
+    value: [null, null, null],
+  });
 });

@@ -33,7 +33,7 @@ it("the leader of a counter election learns the usual causes if its key is gone 
     },
     { once: true },
   );
-  await clock.runUntil(running, 120_000);
+  await expect(clock.runUntil(running, 120_000)).rejects.toThrow(ADVICE);
   expect(String(reason)).toMatch(ADVICE);
 });
 

@@ -67,7 +67,7 @@ it.each([
 
 it("a lease that expires names its TTL, which may have been meant in seconds", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 30 }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 30, autoExtend: false }).acquire("a"));
   await setup.clock.advance(30);
   expect(() => lease.assertHeld()).toThrow("its deadline has passed (ttlMs: 30)");
 });
@@ -88,7 +88,7 @@ it("a lease that ends because its extensions were refused has the votes of the l
 
 it("a lease that ends because its extensions were refused does not report one that the next one made good", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 3_000 });
+  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: false });
   const lease = await setup.run(redlock.acquire("a"));
   for (const node of setup.nodes) node.fault = () => Promise.reject(new Error("ECONNRESET"));
   await setup.failure(lease.extend());
