@@ -91,7 +91,7 @@ const ENDLESS = { nodeTimeoutMs: Infinity, waitMs: 0 };
 it("with nodeTimeoutMs: Infinity, calls wait for a majority while the lease is valid", async () => {
   const world = new Deployment(3);
   stall(world, 6_000);
-  const lease = await world.run(world.redlock(ENDLESS).acquire("a"));
+  const lease = await world.run(world.redlock(ENDLESS).acquire("a", { autoExtend: false }));
   stall(world, 3_000);
   await world.run(lease.extend());
   stall(world, 3_000);

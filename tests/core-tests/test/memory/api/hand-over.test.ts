@@ -315,7 +315,7 @@ describe("restoring", () => {
 
   it("a restored lease keeps the start of holding, so that maxHoldMs counts from there", async () => {
     const setup = createSetup(3);
-    const giver = await setup.run(setup.redlock().acquire("a"));
+    const giver = await setup.run(setup.redlock().acquire("a", { autoExtend: false }));
     await setup.clock.advance(4_000);
     const options = { autoExtend: true, maxHoldMs: 6_000 };
     const taker = await setup.run(setup.redlock(options).restore(giver.handOver()));

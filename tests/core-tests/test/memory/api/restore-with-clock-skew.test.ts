@@ -6,7 +6,7 @@ const HOUR_MS = 3_600_000;
 
 /** A handle of a lease that was held for 4 s, which is 2 s on its way to a machine whose clock is off. */
 async function handleFor(setup: TestSetup, aheadMs: number): Promise<LeaseHandle> {
-  const giver = await setup.run(setup.redlock().acquire("a"));
+  const giver = await setup.run(setup.redlock().acquire("a", { autoExtend: false }));
   await setup.clock.advance(3_000);
   await setup.run(giver.extend());
   await setup.clock.advance(1_000);

@@ -382,7 +382,7 @@ describe("a token that nodes did not store at once", () => {
 
 it("a fence outlives its lease by a day", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(fenced(setup).acquire("a"));
+  const lease = await setup.run(fenced(setup).acquire("a", { autoExtend: false }));
   expect(fenceTtlsMs(setup)).toEqual(Array(3).fill(DAY_MS + 10_000));
   await setup.clock.advance(4_000);
   await setup.run(lease.extend(60_000));
@@ -408,7 +408,7 @@ it("a repair restores fences, whatever the time is by then", async () => {
   const setup = createSetup(5);
   const redlock = fenced(setup, { ttlMs: 60_000 });
   setup.quietAfterMs = 61_000;
-  const lease = await setup.run(redlock.acquire(["a", "b"]));
+  const lease = await setup.run(redlock.acquire(["a", "b"], { autoExtend: false }));
   await setup.clock.advance(30_000);
   setup.node(1).memory.execute(["DEL", "lock:a", fenceKey("lock:a")]);
   setup.node(2).memory.flush();

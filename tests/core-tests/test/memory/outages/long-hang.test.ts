@@ -85,7 +85,7 @@ it.each([23_000, 37_000, 61_000])(
     const world = new World(core, "pollers", [20], hangMs);
     const server = world.network.servers[0]!;
     // This permit expires during the hang, so the server has never seen the script of a release.
-    await world.run(new core.Semaphore(world.start(), "api", 1).acquire());
+    await world.run(new core.Semaphore(world.start(), "api", 1).acquire({ autoExtend: false }));
     const waiting = new core.Semaphore(world.start({ waitMs }), "api", 1).acquire();
     await world.clock.advance(1_000);
     server.hang();

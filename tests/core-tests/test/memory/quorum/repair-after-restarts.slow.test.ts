@@ -36,7 +36,9 @@ describe.each([
 
   it("each manual extension succeeds during a rolling restart", async () => {
     const world = new Deployment(count, roundTripMs);
-    const lease = await world.run(world.redlock({ fencing: true }).acquire("a"));
+    const lease = await world.run(
+      world.redlock({ fencing: true }).acquire("a", { autoExtend: false }),
+    );
     const extensions = Array.from({ length: 8 }, (_, step) =>
       world.sleep(4_000 * (step + 1)).then(() => lease.extend().catch(String)),
     );
@@ -62,7 +64,7 @@ describe.each([
 it.each(KINDS)("a %s is extended on a server that was down at its acquisition", async (kind) => {
   const world = new Deployment(3);
   world.servers[0]!.kill();
-  const lease = await world.run(createLock(kind, world.redlock()).acquire());
+  const lease = await world.run(createLock(kind, world.redlock()).acquire({ autoExtend: false }));
   await world.clock.advance(5_000);
   world.servers[0]!.restart({ persistence: "all" });
   world.servers[1]!.kill();

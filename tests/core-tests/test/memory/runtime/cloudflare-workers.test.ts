@@ -61,7 +61,9 @@ describe.each([280, 600, 900])("with databases 10, 30 and %i ms away", (farMs) =
     async (fault) => {
       const worker = createWorker();
       const redlock = worker.redlock();
-      const leases = await overlap(worker, 3, (job) => redlock.acquire(`job-${job}`));
+      const leases = await overlap(worker, 3, (job) =>
+        redlock.acquire(`job-${job}`, { autoExtend: false }),
+      );
       await worker.clock.advance(1_000);
       worker.database(0).state = fault;
       for (const lease of leases) await worker.run(lease.extend());

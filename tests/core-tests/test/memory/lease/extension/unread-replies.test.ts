@@ -107,7 +107,9 @@ it("a permit with unread replies at its deadline is not lost because another tas
 
 it("a lease with unread replies at its deadline is not lost because a late reply to the extension before them is read first", async () => {
   const setup = orderedSetup();
-  const lease = await setup.run(setup.redlock({ ...TTL, nodeTimeoutMs: 1_000 }).acquire("a"));
+  const lease = await setup.run(
+    setup.redlock({ ...TTL, nodeTimeoutMs: 1_000 }).acquire("a", { autoExtend: false }),
+  );
   const [late, sockets] = [unread(), unread()];
   setup.node(2).fault = only("extend", late.fault);
   await setup.run(lease.extend());
