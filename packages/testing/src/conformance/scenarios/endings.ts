@@ -57,19 +57,20 @@ export const endingScenarios: readonly LockScenario[] = [
     const { resource } = stage;
     const client = stage.client();
     let told: unknown;
-    let work: Promise<void> | undefined;
+    let outcome: Promise<unknown> | undefined;
     await new Promise<void>((started, failed) => {
-      work = client.using(resource, async ({ signal }) => {
+      const work = client.using(resource, async ({ signal }) => {
         started();
         await new Promise<void>((aborted) => signal.addEventListener("abort", () => aborted()));
         told = signal.reason;
       });
       work.catch(failed);
+      outcome = errorCode(work);
     });
     const waiting = errorCode(client.acquire(resource, { waitMs: Infinity }));
     await client.close();
     expectSame("the one who waited", await waiting, "CLOSED");
-    await work;
+    expectSame("the call whose work was told to stop", await outcome, "CLOSED");
     expectSame("what the work was told", isRedlockError(told, "CLOSED"), true);
     expectSame("a later call", await errorCode(client.acquire(resource)), "CLOSED");
     await stage.expectNothingLeft();

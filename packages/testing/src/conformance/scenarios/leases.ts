@@ -14,7 +14,7 @@ export const leaseScenarios: readonly LockScenario[] = [
   scenario("an extended lease outlives its first ttl", async (stage) => {
     const { resource, ttlMs } = stage;
     const [one, two] = stage.pair();
-    const lease = await one.acquire(resource);
+    const lease = await one.acquire(resource, { autoExtend: false });
     const untilMs = performance.now() + 1.4 * ttlMs;
     while (performance.now() < untilMs) {
       await lease.extend().catch(unlessUnreachable);
@@ -45,7 +45,7 @@ export const leaseScenarios: readonly LockScenario[] = [
     async (stage) => {
       const { resource, ttlMs } = stage;
       const [one, two] = stage.pair();
-      const lease = await one.acquire(resource);
+      const lease = await one.acquire(resource, { ttlMs });
       expectThat(lease.remainingMs() <= ttlMs, `${lease.remainingMs()} ms are left of ${ttlMs}`);
       const next = await two.acquire(resource);
       expectSame("whether both hold", lease.isHeld(), false);
@@ -85,7 +85,7 @@ export const leaseScenarios: readonly LockScenario[] = [
     const [one, two] = stage.pair();
     const lost: unknown[] = [];
     one.on("lost", ({ error }) => lost.push(error));
-    const lease = await one.acquire(resource);
+    const lease = await one.acquire(resource, { autoExtend: false });
     await stage.loseKeys(nodes.length - minority);
     expectSame("an extension", await errorCode(lease.extend()), "LEASE_LOST");
     expectSame("whether the signal has aborted", lease.signal.aborted, true);
@@ -98,7 +98,7 @@ export const leaseScenarios: readonly LockScenario[] = [
   }),
   scenario("automatic extension reports lost keys well before the deadline", async (stage) => {
     const { resource, nodes, ttlMs } = stage;
-    const lease = await stage.client().acquire(resource, { autoExtend: true });
+    const lease = await stage.client().acquire(resource);
     const { deadline } = lease;
     await stage.loseKeys(nodes.length);
     await expectSoon("the signal aborts", ttlMs, () => lease.signal.aborted);
@@ -109,7 +109,7 @@ export const leaseScenarios: readonly LockScenario[] = [
   scenario("keys that are gone on a minority are set again", async (stage) => {
     const { resource, minority } = stage;
     const [one, two] = stage.pair();
-    const lease = await one.acquire(resource);
+    const lease = await one.acquire(resource, { autoExtend: false });
     await stage.loseKeys(minority);
     await lease.extend();
     expectSame("whether it is held", lease.isHeld(), true);
