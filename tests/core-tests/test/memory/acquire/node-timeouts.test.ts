@@ -117,7 +117,7 @@ it("with nodeTimeoutMs: Infinity, a hung minority delays close by a second at mo
 it("with nodeTimeoutMs: Infinity, a hung server does not delay a repair until the deadline", async () => {
   const world = new Deployment(3);
   world.servers[0]!.kill();
-  const lease = await world.run(world.redlock(ENDLESS).acquire("a", { autoExtend: true }));
+  const lease = await world.run(world.redlock(ENDLESS).acquire("a"));
   await world.clock.advance(100);
   world.servers[0]!.restart({ persistence: "all" });
   world.servers[1]!.hang();

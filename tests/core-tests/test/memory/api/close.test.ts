@@ -237,7 +237,7 @@ it("close waits for work whose lease was won at the moment of closing", async ()
 
 it("close leaves an unreleased lease to its owner, until it expires or is released", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ autoExtend: true });
+  const redlock = setup.redlock();
   const lease = await setup.run(redlock.acquire("a"));
   await setup.run(redlock.close());
   expect(setup.values()).toContain("t1");
@@ -274,7 +274,7 @@ it("close with waitForLeases ends as soon as the holders have released, and othe
 
 it("close with waitForLeases goes on extending a lease, and after graceMs leaves it to expire", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 3_000 });
   const lease = await setup.run(redlock.acquire("a"));
   const closed = setup.watch(redlock.close({ waitForLeases: true, graceMs: 4_000 }));
   await setup.clock.advance(3_999);
@@ -352,7 +352,7 @@ it("close leaves no timer for an inspection in flight", async () => {
 
 it("after close, no automatic extension begins, not even one that waited for a manual one", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 3_000 });
   const lease = await setup.run(redlock.acquire("a"));
   for (const node of setup.nodes) node.fault = only("extend", late(setup.clock, 100));
   await setup.clock.advance(950);

@@ -33,7 +33,7 @@ it("a lease can be restored although a part of an emoji is left in its owner lab
 
 it("after handing a lease over, the giver does not hold, extend or release it", async () => {
   const setup = createSetup();
-  const giver = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+  const giver = await setup.run(setup.redlock().acquire("a"));
   giver.handOver();
   expect(giver.isHeld()).toBe(false);
   expect(giver.remainingMs()).toBe(0);

@@ -118,7 +118,7 @@ it("forceRelease says expired if there was nothing to release, and unreachable i
 
 it("forceRelease ends a lease of the same Redlock, which is reported at once", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ autoExtend: true });
+  const redlock = setup.redlock();
   const losses = heard(redlock, "lost");
   const lease = await setup.run(redlock.acquire("a"));
   expect(await setup.run(redlock.forceRelease("a"))).toBe("released");

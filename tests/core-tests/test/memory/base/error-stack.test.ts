@@ -108,12 +108,12 @@ it("the error of lease.extend names its caller after close", async () => {
   await setup.release(lease);
 });
 
-it('the loss that using throws with onLost: "throw" names its caller', async () => {
+it("the loss that using throws names its caller", async () => {
   const setup = createSetup(3);
   const work = async () => {
     for (const { memory } of setup.nodes) memory.flush();
     await new Promise<void>((resolve) => void setup.clock.after(2_000, resolve));
   };
-  const call: Call = (redlock) => redlock.using("a", { ttlMs: 1_000, onLost: "throw" }, work);
+  const call: Call = (redlock) => redlock.using("a", { ttlMs: 1_000 }, work);
   expect(await stackOf(setup, setup.redlock(), call)).toContain("chargeInvoice");
 });

@@ -28,7 +28,7 @@ const withCore =
     options?: RedlockOptions,
   ): StartProcess =>
   (servers) => {
-    const redlock = new Redlock(servers, { onLost: "throw", ...options });
+    const redlock = new Redlock(servers, options);
     redlock.on("nodeFailed", ignore);
     return (work) => call(redlock, work);
   };

@@ -11,7 +11,7 @@ it("a node that refuses only to set keys is reported as failed once, not with ev
   const setup = createSetup(3);
   const redlock = setup.redlock();
   const [failed, recovered] = [heard(redlock, "nodeFailed"), heard(redlock, "nodeRecovered")];
-  const other = await setup.run(redlock.acquire("b", { autoExtend: true }));
+  const other = await setup.run(redlock.acquire("b"));
   isOutOfMemory(setup, true);
   await setup.failure(redlock.acquire("a", { waitMs: 10_000 }));
   expect(failed).toHaveLength(3);
@@ -28,7 +28,7 @@ it("a node that refuses only to set keys has recovered when it has refused nothi
   const setup = createSetup(3);
   const redlock = setup.redlock();
   const recovered = heard(redlock, "nodeRecovered");
-  const lease = await setup.run(redlock.acquire("b", { autoExtend: true }));
+  const lease = await setup.run(redlock.acquire("b"));
   isOutOfMemory(setup, true);
   await setup.failure(redlock.acquire("a", { waitMs: 0 }));
   isOutOfMemory(setup, false);

@@ -21,7 +21,7 @@ function compute(setup: TestSetup, ms: number): void {
 
 it("a process that was busy for longer than a node's timeout extends its lease with replies that arrived meanwhile", async () => {
   const setup = createSetup();
-  const redlock = setup.redlock({ ttlMs: 9_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 9_000 });
   const lease = await setup.run(redlock.acquire("a"));
   const [extended, failed] = [heard(redlock, "extended"), heard(redlock, "nodeFailed")];
   const sockets = unread();

@@ -127,7 +127,7 @@ it("a holder learns of a rival that has won with a recovered node and a restarte
 
 it("a recovered node gets the extensions of many leases when they are due, and not in a burst", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true, nodeTimeoutMs: LIMIT_MS });
+  const redlock = setup.redlock({ ttlMs: 3_000, nodeTimeoutMs: LIMIT_MS });
   const leases = [];
   for (let room = 0; room < 100; room++) {
     leases.push(await setup.run(redlock.acquire(`room:${room}`)));

@@ -27,7 +27,7 @@ describe.each([
 ] as const)("%i servers, %s, round trips of %i ms", (count, fault, roundTripMs) => {
   it.each(KINDS)("a %s outlasts a rolling restart while others wait for it", async (kind) => {
     const world = new Deployment(count, roundTripMs);
-    const lease = await world.run(createLock(kind, world.redlock()).acquire({ autoExtend: true }));
+    const lease = await world.run(createLock(kind, world.redlock()).acquire());
     for (let waiter = 0; waiter < 3; waiter++)
       createLock(RIVALS[kind], world.redlock()).acquire({ waitMs: Infinity });
     await roll(world, fault);
@@ -74,7 +74,7 @@ it.each(KINDS)("a %s is extended on a server that was down at its acquisition", 
 
 it.each(KINDS)("a %s does not regain a majority on a server that has lost it", async (kind) => {
   const world = new Deployment(3);
-  const lease = await world.run(createLock(kind, world.redlock()).acquire({ autoExtend: true }));
+  const lease = await world.run(createLock(kind, world.redlock()).acquire());
   await world.clock.advance(100);
   world.servers[0]!.restart({ persistence: "none" });
   world.servers[1]!.kill();

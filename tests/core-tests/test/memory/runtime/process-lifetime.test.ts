@@ -40,7 +40,7 @@ async function createScene(): Promise<Scene> {
   );
   const redlock = new Redlock(nodes, { ...OPTIONS, clock });
   servers[2].execute(["SET", "lock:a", "rival", "PX", "60000"]);
-  const lease = await clock.runUntil(redlock.acquire("a", { autoExtend: true }));
+  const lease = await clock.runUntil(redlock.acquire("a"));
   await clock.advance(NODE_TIMEOUT_MS);
   return { clock, servers, nodes, redlock, lease };
 }
@@ -79,7 +79,7 @@ const FAULTS: Readonly<Record<string, (scene: Scene) => unknown>> = {
 };
 
 const CALLS: Readonly<Record<string, (scene: Scene) => Promise<unknown>>> = {
-  acquire: ({ redlock }) => redlock.acquire("b", { autoExtend: true }),
+  acquire: ({ redlock }) => redlock.acquire("b"),
   "acquire behind a holder": ({ redlock }) => redlock.acquire("a").catch(() => {}),
   "acquire that compares node lists": ({ clock, nodes }) =>
     new Redlock(nodes, { ...OPTIONS, clock, onNodeListMismatch: "refuse" }).acquire("b"),

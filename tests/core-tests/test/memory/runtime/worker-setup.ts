@@ -44,7 +44,7 @@ export class WorkerSetup {
     const nodes = this.databases.map((_, index) =>
       upstashNode(new Redis({ url: `https://db-${index}.test`, token: "token" })),
     );
-    const redlock = new Redlock(nodes, { clock: this.clock, onLost: "throw", ...options });
+    const redlock = new Redlock(nodes, { clock: this.clock, ...options });
     redlock.on("nodeFailed", ({ node, cause }) => this.failures.push(`${node}: ${cause.message}`));
     return redlock;
   }

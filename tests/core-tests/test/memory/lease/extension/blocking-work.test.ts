@@ -30,7 +30,7 @@ async function startBusyProcess() {
     }
   }
   const redlock = new Redlock(nodes, { clock, onNodeListMismatch: "ignore" });
-  return { clock, servers, read, block, acquired: redlock.acquire("a", { autoExtend: true }) };
+  return { clock, servers, read, block, acquired: redlock.acquire("a") };
 }
 
 it("a lease outlasts steps that block, although no reply is read between them", async () => {

@@ -190,7 +190,7 @@ it.each(["the machine has slept", "its clock was set forward"])(
   "automatic extension saves a lease if %s for most of its TTL",
   async (what) => {
     const setup = createSetup(3);
-    const lease = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+    const lease = await setup.run(setup.redlock().acquire("a"));
     if (what === "the machine has slept") setup.suspend(8_000);
     else setup.clock.jumpWall(8_000);
     expect(lease.remainingMs()).toBe(1_898);

@@ -3,7 +3,7 @@ import { createSetup } from "../../test-setup.ts";
 
 it("a thousand leases of one process keep their deadlines over many TTLs", async () => {
   const setup = createSetup(1);
-  const redlock = setup.redlock({ ttlMs: 1_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 1_000 });
   const names = Array.from({ length: 1_000 }, (_, index) => `lease:${index}`);
   const leases = await setup.run(Promise.all(names.map((name) => redlock.acquire(name))));
   let leastMs = Infinity;

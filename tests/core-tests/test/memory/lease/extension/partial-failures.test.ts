@@ -7,9 +7,7 @@ it.each([0, 1])(
   async (stray) => {
     const deployment = new Deployment(3);
     deployment.servers[2]!.execute(["SET", `lock:{a}#${stray}`, "stray", "PX", "500"]);
-    const lease = await deployment.run(
-      new Semaphore(deployment.redlock(), "a", 2).acquire({ autoExtend: true }),
-    );
+    const lease = await deployment.run(new Semaphore(deployment.redlock(), "a", 2).acquire());
     await deployment.clock.advance(1_000);
     deployment.servers[0]!.kill();
     await deployment.clock.advance(20_000);
@@ -20,7 +18,7 @@ it.each([0, 1])(
 it("a long extension that fails does not delay the automatic ones", async () => {
   const deployment = new Deployment(1);
   const { clock } = deployment;
-  const redlock = deployment.redlock({ autoExtend: true }, (node) => ({
+  const redlock = deployment.redlock({}, (node) => ({
     ...node,
     send: (...args) =>
       clock.now > 3_000 && clock.now < 3_600

@@ -32,7 +32,7 @@ const TTL = { ttlMs: 2_000 };
 
 it("a lease whose deadline passes is still extended by replies that have arrived but are unread", async () => {
   const setup = orderedSetup();
-  const redlock = setup.redlock({ ...TTL, autoExtend: true });
+  const redlock = setup.redlock(TTL);
   const losses = heard(redlock, "lost");
   const lease = await setup.run(redlock.acquire("a"));
   const sockets = await computeTwice(setup);
@@ -52,7 +52,7 @@ it.each([false, true])(
   "a lease with unread replies at its deadline is released, not lost, if the work of `using` ends just then (keepLostKeys: %s)",
   async (keepLostKeys) => {
     const setup = orderedSetup();
-    const redlock = setup.redlock({ ...TTL, onLost: "throw", keepLostKeys });
+    const redlock = setup.redlock({ ...TTL, keepLostKeys });
     const [losses, released] = [heard(redlock, "lost"), heard(redlock, "released")];
     let held: Lease | undefined;
     let finish = (): void => {};
@@ -78,7 +78,7 @@ it.each([false, true])(
 
 it("a lease with unread replies at its deadline is not lost because another task of the process asks for the lock", async () => {
   const setup = orderedSetup();
-  const redlock = setup.redlock({ ...TTL, autoExtend: true });
+  const redlock = setup.redlock(TTL);
   const lease = await setup.run(redlock.acquire("a"));
   const sockets = await computeTwice(setup);
   const trying = setup.watch(redlock.tryAcquire("a"));
@@ -94,7 +94,7 @@ it("a lease with unread replies at its deadline is not lost because another task
 
 it("a permit with unread replies at its deadline is not lost because another task of the process asks for one", async () => {
   const setup = orderedSetup();
-  const semaphore = new Semaphore(setup.redlock({ ...TTL, autoExtend: true }), "a", 1);
+  const semaphore = new Semaphore(setup.redlock(TTL), "a", 1);
   const lease = await setup.run(semaphore.acquire());
   const sockets = await computeTwice(setup);
   const trying = semaphore.tryAcquire();
@@ -130,7 +130,7 @@ it.each([1, 2, 3])(
   "a lease outlasts work that blocks for 55 percent of the TTL and reads its sockets every %i steps",
   async (every) => {
     const setup = orderedSetup();
-    const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+    const lease = await setup.run(setup.redlock(TTL).acquire("a"));
     const sockets = unread();
     for (const node of setup.nodes) node.fault = only("extend", sockets.fault);
     for (let step = 1; step <= 12; step++) {
@@ -150,7 +150,7 @@ it.each([1, 2, 3])(
 
 it("a lease whose deadline passes is lost if there are no unread replies", async () => {
   const setup = orderedSetup();
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   await computeTwice(setup);
   await setup.clock.advance(0);
   expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
@@ -159,7 +159,7 @@ it("a lease whose deadline passes is lost if there are no unread replies", async
 
 it("a lease whose deadline passes is lost for good if its holder asks before the replies are read", async () => {
   const setup = orderedSetup();
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   const sockets = await computeTwice(setup);
   expect(lease.isHeld()).toBe(false);
   sockets.read();
@@ -170,7 +170,7 @@ it("a lease whose deadline passes is lost for good if its holder asks before the
 
 it("a lease whose deadline passes is lost in spite of unread replies if the acquisition may have been delivered twice", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   const sockets = await computeTwice(setup);
   sockets.read();
   await setup.clock.advance(0);
@@ -180,7 +180,7 @@ it("a lease whose deadline passes is lost in spite of unread replies if the acqu
 it("a lease whose deadline passes is lost in spite of unread replies if a key may have been set again meanwhile", async () => {
   const setup = orderedSetup();
   setup.node(2).fault = only("acquire", () => new Promise(() => {}));
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   setup.node(1).memory.flush();
   setup.node(2).memory.execute(["SET", "lock:a", "t1", "PX", "5000"]);
   const sockets = await computeTwice(setup);
@@ -193,7 +193,7 @@ it("a lease whose deadline passes is lost in spite of unread replies if a key ma
 it("a lease whose deadline passes is lost in spite of unread replies if a late acquisition set a key again", async () => {
   const setup = orderedSetup();
   const network = delayThirdNode(setup);
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   await loseMajority(setup);
   network.deliverAll();
   await setup.clock.settle();
@@ -211,7 +211,7 @@ it("a lease is lost in spite of unread replies if the first copy of a rejected a
     if (sent.kind === "acquire") throw new Error("OOM command not allowed");
     return reply;
   };
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   await loseMajority(setup);
   network.deliverAll();
   await setup.clock.settle();
@@ -222,7 +222,7 @@ it("a lease is lost in spite of unread replies if the first copy of a rejected a
 it("a lease whose key a late acquisition set again is lost even if it sends another extension before it reads the replies", async () => {
   const setup = orderedSetup();
   const network = delayThirdNode(setup);
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   await loseMajority(setup);
   network.deliverFirst();
   await new Promise<void>((resolve) => afterMicrotasks(20, resolve));
@@ -242,7 +242,7 @@ it("a lease with unread replies at its deadline is lost if a key may have been s
   const work = new Promise<void>((resolve) => {
     finish = resolve;
   });
-  const using = setup.redlock({ ...TTL, onLost: "throw" }).using("a", () => work);
+  const using = setup.redlock(TTL).using("a", () => work);
   await setup.clock.settle();
   await loseMajority(setup);
   finish();
@@ -284,7 +284,7 @@ async function loseMajority(setup: TestSetup): Promise<void> {
 
 it("close finds a lease with unread replies at its deadline: aborts its signal, and waits for it", async () => {
   const setup = orderedSetup();
-  const redlock = setup.redlock({ ...TTL, autoExtend: true });
+  const redlock = setup.redlock(TTL);
   const lease = await setup.run(redlock.acquire("a"));
   const sockets = await computeTwice(setup);
   const closing = setup.watch(redlock.close({ waitForLeases: true }));
@@ -298,7 +298,7 @@ it("close finds a lease with unread replies at its deadline: aborts its signal, 
 
 it("after close, unread replies to a manual extension do not start an automatic one", async () => {
   const setup = orderedSetup();
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 3_000 });
   const lease = await setup.run(redlock.acquire("a"));
   const sockets = unread();
   for (const node of setup.nodes) node.fault = only("extend", sockets.fault);
@@ -320,7 +320,7 @@ it("after close, unread replies to a manual extension do not start an automatic 
 it("a node that has granted late counts again for the unread replies of a later extension", async () => {
   const setup = orderedSetup();
   setup.node(2).fault = slowReply(setup.clock, 20);
-  const lease = await setup.run(setup.redlock({ ...TTL, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock(TTL).acquire("a"));
   await setup.run(lease.extend());
   await setup.clock.advance(100);
   for (const { sent } of setup.nodes) sent.length = 0;

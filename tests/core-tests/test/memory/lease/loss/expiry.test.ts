@@ -28,7 +28,7 @@ it.each([10, 20, 999, 1_000, 1_001, 10_000, 3_600_000])(
 
 it("a lease aborts its signal exactly at the deadline while a majority hangs", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock().acquire("a"));
   for (const node of setup.nodes.slice(0, 3)) node.memory.hang();
   let abortedAtMs: number | undefined;
   lease.signal.addEventListener("abort", () => {
@@ -121,7 +121,7 @@ it("a listener of lease.signal can acquire the lost lock again at once, although
 
 it("a lease that expires keeps no process alive", async () => {
   const setup = createSetup();
-  await setup.run(setup.redlock({ ttlMs: 1_000, autoExtend: true, maxHoldMs: 2_000 }).acquire("a"));
+  await setup.run(setup.redlock({ ttlMs: 1_000, maxHoldMs: 2_000 }).acquire("a"));
   expect(setup.clock.foregroundTimers).toBe(0);
   await setup.clock.advance(10_000);
 });
@@ -169,7 +169,7 @@ it("a loss is final for a lease that was extended at the same moment", async () 
 
 it("a lease ends by the wall clock if the machine sleeps and the monotonic clock stands still", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock().acquire("a"));
   setup.suspend(9_897);
   expect(lease.isHeld()).toBe(true);
   setup.suspend(1);
@@ -192,7 +192,7 @@ it("a lease ends by the monotonic clock if the wall clock is set back", async ()
 
 it("a lease reads both clocks as a pair, so that a sleep after a backward step and extensions shows at once", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock().acquire("a"));
   setup.clock.jumpWall(-300_000);
   await setup.clock.advance(60_000);
   expect(lease.isHeld()).toBe(true);
@@ -241,7 +241,7 @@ it("an acquisition fails if its replies arrive after a sleep that is longer than
 
 it("a process that was stopped for longer than the TTL revives no lease", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock().acquire("a"));
   await setup.clock.advance(5_000);
   setup.clock.freeze(30_000);
   setup.occupy([0, 1, 2, 3, 4], 100_000, "other");

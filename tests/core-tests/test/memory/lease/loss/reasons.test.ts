@@ -13,7 +13,7 @@ import { createSetup, heard } from "../../test-setup.ts";
 
 it("a lease that ends at maxHoldMs names the limit in its signal, in the event and in the error of `using`", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 1_000, maxHoldMs: 1_500, onLost: "throw" });
+  const redlock = setup.redlock({ ttlMs: 1_000, maxHoldMs: 1_500 });
   const losses = heard(redlock, "lost");
   let reason: unknown;
   const using = setup.watch(
@@ -40,7 +40,6 @@ it.each([
       ttlMs: 1_000,
       maxHoldMs: 1_200,
       nodeTimeoutMs: 400,
-      onLost: "throw",
     });
     const losses = heard(redlock, "lost");
     let reason: unknown;
@@ -74,7 +73,7 @@ it("a lease that expires names its TTL, which may have been meant in seconds", a
 
 it("a lease that ends because its extensions were refused has the votes of the last one, and names their causes", async () => {
   const setup = createSetup(3);
-  const redlock = setup.redlock({ ttlMs: 3_000, autoExtend: true });
+  const redlock = setup.redlock({ ttlMs: 3_000 });
   const losses = heard(redlock, "lost");
   const lease = await setup.run(redlock.acquire("a"));
   for (const node of setup.nodes) {
