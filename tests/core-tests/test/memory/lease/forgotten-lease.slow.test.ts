@@ -33,6 +33,18 @@ it("a lease that was forgotten while held is reported, and expires", async () =>
   await setup.release(await setup.run(redlock.acquire("a", { waitMs: 0 })));
 });
 
+it("the signal of a forgotten lease says why it has expired", async () => {
+  const setup = createSetup(3);
+  let signal: AbortSignal | undefined;
+  const lease = await forget(setup, setup.redlock(), (held) => {
+    signal = held.signal;
+  });
+  await setup.clock.advance(5_000);
+  await collectLease(lease);
+  await setup.clock.advance(10_000);
+  expect(signal?.reason.message).toContain("garbage-collected without a release");
+});
+
 it("a forgotten lease expires even if nobody listens", async () => {
   const setup = createSetup(3);
   const redlock = setup.redlock({ ttlMs: 3_000 });

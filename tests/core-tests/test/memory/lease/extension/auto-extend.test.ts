@@ -9,7 +9,7 @@ const listTimes = (sent: readonly { readonly atMs: number }[]): number[] => [
 
 it("automatic extension runs at a third of the TTL, or up to a 32nd of that earlier", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 9_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 9_000 }).acquire("a"));
   await setup.clock.advance(30_000);
   const times = listTimes(setup.sent("extend"));
   expect(times[0]).toBeGreaterThan(2_900);
@@ -54,7 +54,7 @@ it("automatic extension is off in restore and on in other calls, unless the call
 
 it("automatic extension tries again quickly while the outcome is unknown", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 9_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 9_000 }).acquire("a"));
   for (const node of setup.nodes) node.fault = only("extend", first(2, refused));
   await setup.clock.advance(6_000);
   const times = listTimes(setup.sent("extend"));
@@ -66,7 +66,7 @@ it("automatic extension tries again quickly while the outcome is unknown", async
 
 it("automatic extension survives a hung majority that comes back before the deadline", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock().acquire("a"));
   await setup.clock.advance(3_000);
   for (const node of setup.nodes.slice(0, 3)) node.memory.hang();
   await setup.clock.advance(5_000);
@@ -79,7 +79,7 @@ it("automatic extension survives a hung majority that comes back before the dead
 
 it("automatic extension continues with the last requested TTL", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 3_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 3_000 }).acquire("a"));
   await setup.run(lease.extend(30_000));
   await setup.clock.advance(25_000);
   expect(lease.remainingMs()).toBeGreaterThan(10_000);
@@ -89,7 +89,7 @@ it("automatic extension continues with the last requested TTL", async () => {
 
 it("automatic extension reports a loss at once", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 9_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 9_000 }).acquire("a"));
   for (const node of setup.nodes.slice(0, 3)) node.memory.flush();
   await setup.clock.advance(3_000);
   expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
@@ -102,7 +102,7 @@ it("automatic extension reports a loss at once", async () => {
 
 it("automatic extension ends with the release, and leaves no command and no timer", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 1_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 1_000 }).acquire("a"));
   await setup.clock.advance(5_000);
   await setup.release(lease);
   expect(setup.clock.pendingTimers).toBe(0);
@@ -113,7 +113,7 @@ it("automatic extension ends with the release, and leaves no command and no time
 
 it("automatic extension never has two round trips for one lease at the same time", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 3_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 3_000 }).acquire("a"));
   for (const node of setup.nodes) node.fault = only("extend", slowReply(setup.clock, 50));
   const byHand = [lease.extend(), lease.extend(5_000), lease.extend({ addMs: 100 })];
   await setup.clock.advance(10_000);
@@ -175,9 +175,9 @@ it("maxHoldMs counts from the first moment of holding, across extensions", async
   expect(last).toBeLessThan(2_500);
 });
 
-it("maxHoldMs does not limit a lease that its owner extends manually", async () => {
+it("maxHoldMs does not limit a lease that only its owner extends", async () => {
   const setup = createSetup();
-  const lease = await setup.run(setup.redlock({ ttlMs: 1_000, maxHoldMs: 1_500 }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ maxHoldMs: 1_500 }).acquire("a", { ttlMs: 1_000 }));
   for (let step = 0; step < 10; step++) {
     await setup.clock.advance(500);
     await setup.run(lease.extend());
@@ -213,7 +213,7 @@ it("a maxHoldMs of Infinity never ends a lease", async () => {
 
 it("a TTL of 20 ms with automatic extension causes no storm of commands or timers", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 20, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 20 }).acquire("a"));
   await setup.clock.advance(500);
   expect(lease.isHeld()).toBe(true);
   // Every third of a ttl, and not more often: 500 / 6.67 = 75 rounds.
@@ -224,7 +224,7 @@ it("a TTL of 20 ms with automatic extension causes no storm of commands or timer
 it("a long lease that is extended to a short TTL sends no extension before one can move the deadline", async () => {
   const setup = createSetup(3);
   setup.quietAfterMs = 61_000;
-  const lease = await setup.run(setup.redlock({ ttlMs: 60_000, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 60_000 }).acquire("a"));
   await setup.run(lease.extend(20));
   // The lease lasts until 59.4 s: no sooner can so short an extension move it.
   await setup.clock.advance(59_000);
@@ -236,7 +236,7 @@ it("a long lease that is extended to a short TTL sends no extension before one c
 
 it("a TTL of 20 ms causes no storm of commands or timers if the nodes hang", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 20, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 20 }).acquire("a"));
   for (const node of setup.nodes) node.fault = lost;
   await setup.clock.advance(500);
   expect(lease.isHeld()).toBe(false);
@@ -246,7 +246,7 @@ it("a TTL of 20 ms causes no storm of commands or timers if the nodes hang", asy
 
 it("a TTL of 20 ms causes no storm of commands or timers if the nodes refuse", async () => {
   const setup = createSetup(3);
-  const lease = await setup.run(setup.redlock({ ttlMs: 20, autoExtend: true }).acquire("a"));
+  const lease = await setup.run(setup.redlock({ ttlMs: 20 }).acquire("a"));
   for (const node of setup.nodes) node.fault = refused;
   await setup.clock.advance(500);
   expect(lease.isHeld()).toBe(false);
@@ -257,7 +257,7 @@ it.each([2 ** 31 - 1, 2 ** 31, 2 ** 31 + 1, 2 ** 32 + 5, 2 ** 40])(
   "a TTL of %i ms with automatic extension causes no storm of commands or timers",
   async (ttlMs) => {
     const setup = createSetup(3);
-    const lease = await setup.run(setup.redlock({ ttlMs, autoExtend: true }).acquire("a"));
+    const lease = await setup.run(setup.redlock({ ttlMs }).acquire("a"));
     await setup.clock.advance(60_000);
     expect(lease.isHeld()).toBe(true);
     expect(setup.sent()).toHaveLength(3);
