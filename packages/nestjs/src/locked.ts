@@ -10,7 +10,9 @@ import { wrapMethod } from "./wrap-method.ts";
  *
  * @param resource - The lock's name or names, or a function that computes them from the method's arguments.
  * @param options - The options of `using`.
- * @throws everything that `using` throws, from the method.
+ * @throws everything that `using` throws, from the method. After a lost lock, that is a LeaseLostError whose `value` is
+ *   what the method returned.
+ * @throws TypeError from the method if it returns an Observable, which would run after the release.
  * @throws TypeError from the method if Nest has not created its object.
  * @example
  * ```ts

@@ -8,7 +8,7 @@ import {
 } from "@nestjs/microservices";
 import { ExpressAdapter } from "@nestjs/platform-express";
 import { Redlock } from "@redlatch/core";
-import { Locked, RedlockHttpInterceptor } from "@redlatch/nestjs";
+import { currentLease, Locked, RedlockHttpInterceptor } from "@redlatch/nestjs";
 import { freePort } from "@redlatch/test-servers";
 import { firstValueFrom } from "rxjs";
 import { expect, it, onTestFinished, vi } from "vitest";
@@ -24,7 +24,7 @@ class Routes {
     return "done";
   }
 }
-const locked = Locked("a", { waitMs: 0, onLost: "throw" });
+const locked = Locked("a", { waitMs: 0 });
 decorate(Routes, "get", Get(), MessagePattern("get"), locked);
 Controller()(Routes);
 
@@ -57,6 +57,21 @@ it("the interceptor leaves a lost lock, and an error of another library, at 500"
     .mockRejectedValueOnce(Object.assign(new Error("socket"), { code: "CLOSED" }));
   expect(await fetch(url)).toHaveProperty("status", 500);
   expect(await fetch(url)).toHaveProperty("status", 500);
+});
+
+it("the interceptor answers 503, without the route's value, if the route returns because the Redlock closes", async () => {
+  const { app, redlock, url } = await serveRoutes(InterceptedRoutes);
+  vi.spyOn(app.get(InterceptedRoutes), "work").mockImplementation(async () => {
+    const { signal } = currentLease();
+    void redlock.close();
+    await expect.poll(() => signal.aborted).toBe(true);
+    return "half of it";
+  });
+  const response = await fetch(url);
+  expect([response.status, await response.json()]).toEqual([
+    503,
+    { statusCode: 503, message: "Service Unavailable", code: "CLOSED" },
+  ]);
 });
 
 it("an exception filter receives an HttpException whose cause is the refusal", async () => {

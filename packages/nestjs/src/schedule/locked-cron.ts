@@ -1,5 +1,6 @@
 import type { Cron, CronOptions } from "@nestjs/schedule";
 import type { UsingOptions } from "@redlatch/core";
+import { checkIdentifier } from "@redlatch/core/internal";
 import { injectRedlock, readRedlock } from "../inject-redlock.ts";
 import { wrapMethod } from "../wrap-method.ts";
 import { isInsideJob, runAsJob } from "./job-context.ts";
@@ -17,12 +18,12 @@ export type LockedCronOptions = CronOptions & {
 /**
  * Takes the place of `@Cron`, and gives each run to one instance of the application, as `runScheduled` does. In the
  * method, `currentLease()` returns the lease. If an earlier run still holds the lock, the run is skipped with a
- * warning.
+ * warning. Nest logs the error of a run, including the LeaseLostError of one that finished without its lock.
  *
  * If you call the method yourself, it waits for the job's lock as a `@Locked` method does, and returns a promise.
  *
  * @param schedule - A cron expression or a date, as for `@Cron`.
- * @throws TypeError if `name` is missing.
+ * @throws TypeError if `name` is missing, or lacks a value, as `report:undefined` and `report:` do.
  * @throws Error at start-up if another cron job has the same name.
  * @example
  * ```ts
@@ -57,6 +58,8 @@ export function LockedCron(
       '@LockedCron has no name for its lock: pass one, as in @LockedCron(schedule, { name: "cleanup" })',
     );
   }
+  // Otherwise `runScheduled` would refuse each run.
+  checkIdentifier("the name of a @LockedCron job", options.name);
   const { lock = {}, ...cron } = options;
   // In `lock`, this option says how long a scheduled run stays taken. It does not apply to the job's lock.
   const directOptions = { ...lock, minHoldMs: 0 };
