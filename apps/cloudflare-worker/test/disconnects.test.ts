@@ -11,7 +11,7 @@ const page = readFileSync(new URL("../../../docs/serverless/README.md", import.m
 const [PRINTED] = /^\/\/ worker\.js\n.*?(?=^```)/ms.exec(page)!;
 
 const addOptions = (code: string, options: string) =>
-  editText(code, ['onLost: "throw"', `$&, ${options}`]);
+  editText(code, ["const options = {", `$& ${options},`]);
 
 /** The printed Worker with the addition under "Clients that disconnect". */
 const WITH_SIGNAL = addOptions(PRINTED, "signal: request.signal");

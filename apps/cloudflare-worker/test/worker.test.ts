@@ -324,6 +324,21 @@ it("a webhook is not processed again under another encoding of its source", asyn
   expect(calls("encoded-1")).toBe(1);
 });
 
+it.each([
+  ["shop", "null"],
+  ["shop", "undefined"],
+  ["shop", "order:NaN:paid"],
+  ["shop", "[object Object]"],
+  ["undefined", "lacking-1"],
+])("a webhook from %s with the ID %s is refused with 400", async (source, id) => {
+  const { status } = await workerd.request("POST", `/webhooks/${source}`, { "webhook-id": id });
+  expect([status, calls(id)]).toEqual([400, 0]);
+});
+
+it("a webhook whose ID only contains the word null is processed", async () => {
+  expect(await workerd.deliver("null-1")).toMatchObject({ status: 200, outcome: "processed" });
+});
+
 it("a wrong request is refused", async () => {
   const requestStatus = async (...request: Parameters<Workerd["request"]>) =>
     (await workerd.request(...request)).status;

@@ -115,14 +115,16 @@ function seatsIn(body: unknown): number | undefined {
 
 const SOON = { "retry-after": "1" };
 
-/** In all these cases the request has reserved nothing, except if the store itself has failed. */
+/** Only after a 500 may the request have reserved seats. */
 function answerTo(error: unknown, { aborted }: AbortSignal): Response {
   if (isRedlockError(error, "RESOURCE_HELD")) {
     return refusal(409, "BUSY", "many want seats for this show: try again", SOON);
   }
   if (isRedlockError(error)) {
-    // Too many servers fail, the lock was lost before the write, or this instance is shutting down.
     console.error(error.message);
+    // The work has returned, but has lost its lock. Another request may have overwritten its reservation.
+    if (error.value) return refusal(500, error.code, "ask again with the same key");
+    // Too many servers fail, the lock was lost before the write, or this instance is shutting down.
     return refusal(503, error.code, "no reservations can be taken just now", SOON);
   }
   if (aborted) return refusal(499, "GONE", "the client went away");

@@ -17,6 +17,8 @@ function start(): void {
   );
   redlock.on("nodeFailed", ({ node, cause }) => console.error(`${node} fails: ${cause.message}`));
   redlock.on("nodeRecovered", ({ node }) => console.error(`${node} is back`));
+  // After a write that took too long, no request is left to report this.
+  redlock.on("lost", ({ error }) => console.error(error.message));
 
   // If the store is unreachable, requests have to fail at once.
   const storeClient = createClient({ url: storeUrl, disableOfflineQueue: true });

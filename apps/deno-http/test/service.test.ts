@@ -202,6 +202,24 @@ describe("seats", () => {
     expect(await countFreeSeats("pericles")).toBe(CAPACITY);
   });
 
+  it("a request that loses its lock during its write gets 500, and its repetition reserves nothing more", async () => {
+    const [store, ...voters] = pool.servers;
+    const key = crypto.randomUUID();
+    await store!.command("CLIENT", "PAUSE", "60000", "WRITE");
+    const writing = instances[0]!.reserve("timon", 2, { key });
+    try {
+      await expect.poll(() => store!.command("INFO", "clients")).toContain("blocked_clients:1");
+      await Promise.all(voters.map((server) => server.command("DEL", "lock:show:timon")));
+    } finally {
+      await store!.command("CLIENT", "UNPAUSE");
+    }
+    const response = await writing;
+    expect(response.status).toBe(500);
+    expect(await response.json()).toMatchObject({ code: "LEASE_LOST" });
+    expect((await instances[0]!.reserve("timon", 2, { key })).status).toBe(201);
+    expect(await stored("timon")).toEqual({ [key]: 2 });
+  });
+
   it("seats are sold while one Redis server is dead, and refused with 503 while two are dead", async () => {
     const [, first, second] = pool.servers as [unknown, ...typeof pool.servers];
     await first!.kill();

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { Election, type Leadership, type Redlock } from "redlatch";
+import { Election, isRedlockError, type Leadership, type Redlock } from "redlatch";
 import type { Job, Tick } from "./job.ts";
 
 type Log = (event: string, more?: object) => void;
@@ -18,6 +18,9 @@ export class Leader {
     this.#election = new Election(redlock, `cron:${jobName}`, { candidateId: replica, leaseMs });
     this.#log = log;
     this.#election.on("error", ({ error }) => log("no quorum", { why: (error as Error).message }));
+    this.#election.on("deposed", ({ term, reason }) => {
+      if (isRedlockError(reason, "LEASE_LOST")) log("term lost", { term, why: reason.message });
+    });
   }
 
   /** Competes in the election until `signal` aborts. */

@@ -6,7 +6,7 @@ import { type Job, type Tick, tickName } from "./job.ts";
 export type Outcome =
   /** This replica did it, and the others can see that. */
   | "ran"
-  /** This replica did it, but could not mark it on a majority of the servers. Another one may do it again. */
+  /** This replica did it, but lost its lock, or could not mark the run on a majority. Another one may do it again. */
   | "ran unmarked"
   /** Another replica did it. */
   | "ran elsewhere"
@@ -42,7 +42,9 @@ export async function runTick(
     signal: AbortSignal.any([signal, timeLimit]),
     // A replica whose clock is behind comes long after the run, and still finds the lock.
     minHoldMs: REMEMBERED_MS,
-  };
+    // A job that returns is done, even if it has lost its lock. The outcome "ran unmarked" reports that loss.
+    onLost: "return",
+  } as const;
   let hasBegun = false;
   const work = async (lease: Lease): Promise<Outcome> => {
     hasBegun = true;

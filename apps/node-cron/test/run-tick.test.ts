@@ -115,3 +115,21 @@ it("a tick is done, but not marked, if the quorum is lost during the run", async
   };
   expect(await take("one", createTick(5_000), job).outcome).toBe("ran unmarked");
 });
+
+it("a tick is done, but not marked, if the servers lose its lock during the run", async () => {
+  const job: Job = async () => {
+    for (const node of nodes) node.flush();
+  };
+  expect(await take("one", createTick(5_000), job).outcome).toBe("ran unmarked");
+  expect(started).toEqual(["one"]);
+});
+
+it("a tick is done if its job finishes although the Redlock closes", async () => {
+  const redlock = new Redlock(nodes);
+  const job: Job = async (_, signal) => {
+    void redlock.close();
+    await expect.poll(() => signal.aborted).toBe(true);
+  };
+  const settings = { lockTtlMs: 30_000, onUnreachable() {} };
+  expect(await runTick(redlock, createTick(5_000), job, running, settings)).toBe("ran");
+});

@@ -35,6 +35,8 @@ function describeEvent(event: WriterEvent): string {
       return `gets the lock for ${TTL_MS} ms, token ${event.token}`;
     case "stops":
       return "checks that it holds the lock, and is suspended (SIGSTOP) before it writes";
+    case "learns of the loss":
+      return "gets LEASE_LOST, but cannot take its write back";
     case "is refused":
       return `is refused: ${event.message}; starts again`;
     default:

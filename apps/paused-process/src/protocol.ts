@@ -20,5 +20,5 @@ export type WriterEvent =
       readonly untilMs: number;
     }
   | { readonly does: "reads" | "writes"; readonly balance: number }
-  | { readonly does: "stops" }
+  | { readonly does: "stops" | "learns of the loss" }
   | { readonly does: "is refused"; readonly message: string };

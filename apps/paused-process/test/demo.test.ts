@@ -34,6 +34,7 @@ B  reads 100
 B  writes 105
 A  continues (SIGCONT), unaware that it was suspended
 A  writes 110
+A  gets LEASE_LOST, but cannot take its write back
 
   The balance is 110. What B added is lost.
 

@@ -28,6 +28,11 @@ it("a late write destroys an update, and with a fencing token it does not", asyn
   expect(count(fenced.happenings, "refused", "A")).toBe(1);
 });
 
+it("a late writer learns of its loss, and is not said to have held its write back", async () => {
+  const { happenings } = await runStory("late-write");
+  expect([count(happenings, "lost-after-write", "A"), count(happenings, "lost")]).toEqual([1, 0]);
+});
+
 it("a node that forgets causes two holders, and with the restart guard it does not", async () => {
   const unguarded = await runStory("forgets");
   expect(count(unguarded.happenings, "two-holders")).toBe(1);

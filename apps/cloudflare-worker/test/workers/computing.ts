@@ -68,7 +68,7 @@ export default {
     console.warn = (text) => warnings.push(text);
     freezeClocks();
     const nodes = [upstashNode(new Redis(DATABASE))];
-    const redlock = new Redlock(nodes, { ...OPTIONS, onLost: "throw" });
+    const redlock = new Redlock(nodes, OPTIONS);
     const result = await SCENARIOS[SCENARIO]!(redlock, COMPUTE_MS).catch(
       (error: RedlockError) => error.code,
     );

@@ -70,7 +70,7 @@ export default {
     if (pathname === "/in-a-row" || pathname === "/overlapping")
       return Response.json(await lockTenTimes({ waitUntil }, workMs, pathname === "/overlapping"));
     const lock = locks[pathname.slice(1) as "lock"];
-    const call = lock.using({ waitUntil, onLost: "throw" }, async (lease) => {
+    const call = lock.using({ waitUntil }, async (lease) => {
       lease.signal.throwIfAborted();
       await pause(workMs);
     });

@@ -19,6 +19,8 @@ export type WorkerHappening =
   | "released"
   /** Its lease has ended before its work. */
   | "lost"
+  /** It has written, and its call has then thrown because the lock was lost. */
+  | "lost-after-write"
   /** The workers have split the votes, and nobody has a majority. */
   | "split"
   /** Fewer than a majority of the nodes have answered. */

@@ -29,6 +29,8 @@ export function describeHappening(happening: Happening, cluster: Cluster): Sente
       return alert("Too few nodes answer to give anybody the lock.");
     case "lost":
       return alert(`${worker} has lost the lock, knows it, and does not write.`);
+    case "lost-after-write":
+      return alert(`${worker} learns only after its write that it had lost the lock.`);
     case "refused":
       return alert(`${worker} wrote too late, and was refused: its fencing token is old.`);
     case "overwrote":

@@ -88,14 +88,14 @@ export class Worker {
         if (isRedlockError(error, "LEASE_LOST")) this.#state = "lost";
         else if (isRedlockError(error, "STALE_TOKEN")) this.#state = "refused";
         else throw error;
-        report(this.#state);
+        report(error.value === "written" ? "lost-after-write" : this.#state);
         await process.sleep(SHOCK_MS);
       }
       await process.sleep(random.between(REST_MS));
     }
   }
 
-  async #update(lease: Lease): Promise<void> {
+  async #update(lease: Lease): Promise<"written"> {
     const { process, random, counter, workMs, report } = this.#options;
     this.#lease = lease;
     try {
@@ -111,6 +111,7 @@ export class Worker {
       counter.write(read + 1, lease.fencingToken);
       this.#updates++;
       report(counter.lostUpdates > lostUpdates ? "overwrote" : "wrote");
+      return "written";
     } finally {
       if (this.state === "writing") this.#state = "releasing";
       this.#lease = undefined;
