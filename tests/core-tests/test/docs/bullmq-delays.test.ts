@@ -15,6 +15,7 @@ const WORK = `
   await sleep(10);
   if (job.data.error) throw new Error(job.data.error);
   if (job.data.secondLock) await redlock.using(job.data.secondLock, { waitMs: 0 }, () => {});
+  if (job.data.losesLock) await redlock.forceRelease(resource);
   await redis.rpush(job.data.customer, "end");`;
 
 const program = await buildProgram(
@@ -95,6 +96,13 @@ it("the BullMQ recipe fails a job whose work throws, even if the error comes fro
     .poll(listReasons)
     .toEqual(expect.arrayContaining(["card declined", expect.stringContaining('"ledger"')]));
   expect([await listSteps("ann"), await listSteps("bob")]).toEqual([["start"], ["start"]]);
+});
+
+it("the BullMQ recipe fails a job that finishes without its lock, and does not repeat it by itself", async () => {
+  const { queue, listSteps } = await setUp(1);
+  const job = await queue.add("charge", { customer: "ann", losesLock: true });
+  await expect.poll(() => job.getState()).toBe("failed");
+  expect(await listSteps("ann")).toEqual(["start", "end"]);
 });
 
 it("the BullMQ recipe logs why it delays a job if Redis refuses its lock for good", async () => {

@@ -46,7 +46,7 @@ it("the forecast is loaded once for two processes, and a failure is not stored",
 
 it("a forecast whose lock was lost does not replace a newer one", async () => {
   const overtaken = getForecast(connect(), "oslo", async () => {
-    await server.command("DEL", "lock:once:forecast:oslo");
+    await server.command("DEL", 'lock:once:forecast:"oslo"');
     await getForecast(connect(), "oslo", async () => "sun");
     return "rain";
   });
@@ -138,10 +138,10 @@ it("a report whose lock is lost is told to stop, and its handle is refused after
     deployment.servers[0]!.execute(["DEL", "lock:report"]);
     return once(signal, "abort");
   };
-  await deployment.run(buildReport(deployment.redlock(), handle, build));
-  await expect(
-    deployment.run(buildReport(deployment.redlock(), handle, fail)),
-  ).rejects.toMatchObject({ code: "LEASE_LOST" });
+  for (const work of [build, fail]) {
+    const building = buildReport(deployment.redlock(), handle, work);
+    await expect(deployment.run(building)).rejects.toMatchObject({ code: "LEASE_LOST" });
+  }
 });
 
 const takeReport = () => server.command("SET", "lock:report:daily", "another", "PX", "600000");

@@ -183,7 +183,7 @@ it("at SIGTERM the Express recipe finishes every kind of running request, althou
 });
 
 it("the Express recipe ends after its time limit although a request never ends, and answers one that still waits", async () => {
-  const lease = await other.acquire("invoice:7", { autoExtend: true });
+  const lease = await other.acquire("invoice:7");
   onTestFinished(async () => void (await lease.release()));
   const { server, post, untilStarted } = await startExpressWithRoutes(100);
   const endless = post("/jobs/endless/1");
@@ -220,14 +220,18 @@ it.each([
   await job.remove();
 });
 
-it("the BullMQ recipe marks a job as completed that finishes after the time limit", async () => {
-  const queue = new Queue("late-invoices", { connection: { url } });
+it.each([
+  ["completed", "finishes after the time limit", "await closed;"],
+  ["failed", "stops at its signal", "await closed; if (lease.signal.aborted) return;"],
+])("at shutdown the BullMQ recipe marks a job as %s that %s", async (state, _, untilClose) => {
+  const queue = new Queue(`late-${state}`, { connection: { url } });
   onTestFinished(() => queue.close());
-  const untilClose = 'await new Promise((end) => lease.signal.addEventListener("abort", end));';
   const edit = (code: string) =>
     editText(
       setTimeLimit(code, 100),
-      ['"invoices"', '"late-invoices"'],
+      ['"invoices"', `"late-${state}"`],
+      ["let nextLogAt", "let onClose; const closed = new Promise((end) => (onClose = end)); $&"],
+      ["await redlock.close();", "setTimeout(onClose); $&"],
       [/console\.log\(`charging.*/, `$& ${untilClose}`],
       // On a busy machine, BullMQ may need longer.
       ["sleep(1_000)", "sleep(30_000)"],
@@ -238,7 +242,7 @@ it("the BullMQ recipe marks a job as completed that finishes after the time limi
   const job = await queue.add("charge", { customer: "di" });
   await once(program.stdout, "data");
   expect(await end(program)).toEqual({ complaints: "", code: 0 });
-  expect(await job.getState()).toBe("completed");
+  expect(await job.getState()).toBe(state);
 });
 
 describe.each([

@@ -132,3 +132,14 @@ it("the guide's hand-over to a child process fails if the work of the child fail
   const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
   expect(await ended).toMatchObject({ code: 1, said: ["handed over", "released"] });
 });
+
+it("the guide's hand-over to a child process fails if only the release finds that the lock was lost", async () => {
+  const edit = (code: string) =>
+    editText(
+      code,
+      ["report:weekly", "report:lost"],
+      ["await report(lease.signal);", 'await clients[0].del("lock:report:lost");'],
+    );
+  const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
+  expect(await ended).toMatchObject({ code: 1, said: ["handed over", "expired"] });
+});

@@ -114,6 +114,13 @@ it.each([
   await expect(reader.read()).rejects.toMatchObject({ code: "LEASE_LOST" });
 });
 
+it("the recipe for a stream ends with an error if only its release finds that the lock was lost", async () => {
+  const reader = await getReader(() => ReadableStream.from([1]));
+  setup.occupy([0]);
+  expect(await reader.read()).toEqual({ value: 1, done: false });
+  await expect(setup.run(reader.read())).rejects.toMatchObject({ code: "LEASE_LOST" });
+});
+
 it("the recipe for a stream delivers nothing if the lock is lost while the source opens", async () => {
   const reader = await getReader(async () => {
     setup.occupy([0]);

@@ -53,6 +53,12 @@ it("the example of `using` does not write if it has lost its lock during the rea
   expect(team.members).toEqual([]);
 });
 
+it("the example of `using` throws if it has lost its lock during the write", async () => {
+  const { clock, node, redlock, team, add } = await setUpTeam();
+  team.write = async () => node.flush();
+  await expect(clock.runUntil(add(redlock, "ann"))).rejects.toMatchObject({ code: "LEASE_LOST" });
+});
+
 it("`assertHeld` passes after Redis has lost the lock, but for no more than a third of the TTL", async () => {
   const { clock, node, redlock, sleep } = deploy();
   const lease = await clock.runUntil(redlock.acquire("job", { ttlMs: 36_000, autoExtend: true }));

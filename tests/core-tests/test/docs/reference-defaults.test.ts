@@ -31,16 +31,24 @@ const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
     const redlock = deployment.redlock({ ttlMs: 1_000 });
     const outlastsTtl = (lease: Lease | null) =>
       deployment.sleep(2_000).then(() => lease!.isHeld());
-    const [using, tryUsing, acquire, tryAcquire] = await deployment.run(
-      Promise.all([
-        redlock.using("a", outlastsTtl),
-        redlock.tryUsing("b", outlastsTtl),
-        redlock.acquire("c").then(outlastsTtl),
-        redlock.tryAcquire("d").then(outlastsTtl),
-      ]),
-    );
-    expect([tryUsing, tryAcquire]).toEqual([{ ran: true, value: using }, acquire]);
-    return `${using} in \`using\` and \`tryUsing\`, otherwise ${acquire}`;
+    const ttlMs = 1_000;
+    const restore = (lease: Lease) => redlock.restore(lease.handOver());
+    const extended = Promise.all([
+      redlock.using("a", { ttlMs }, outlastsTtl),
+      redlock.tryUsing("b", { ttlMs }, outlastsTtl).then((result) => result.ran && result.value),
+      redlock.acquire("c").then(outlastsTtl),
+      redlock.tryAcquire("d").then(outlastsTtl),
+    ]);
+    const expired = Promise.all([
+      redlock.acquire("e").then(restore).then(outlastsTtl),
+      redlock.acquire("f", { ttlMs }).then(outlastsTtl),
+      redlock.tryAcquire("g", { ttlMs }).then(outlastsTtl),
+    ]);
+    expect(await deployment.run(Promise.all([extended, expired]))).toEqual([
+      [true, true, true, true],
+      [false, false, false],
+    ]);
+    return "true, except in `restore`, and if you pass `ttlMs` to `acquire` or `tryAcquire`";
   },
 
   async onLost() {

@@ -28,6 +28,13 @@ it("the rate limit lets all processes together begin five calls a second, and no
   expect(startsMs.at(-1)).toBeLessThan(5_000);
 });
 
+it("the rate limit reports a mail as sent although its permit was lost meanwhile", async () => {
+  const { createMailer } = await runBlock<Mailer>(GUIDE, "mailer.ts");
+  const deployment = new Deployment(1);
+  const mail = createMailer(deployment.redlock(), async () => deployment.servers[0]!.flush());
+  await expect(deployment.run(mail("hello"))).resolves.toBeUndefined();
+});
+
 /** Nests a limit of two concurrent calls and one of five calls a second. Returns the most starts in one second. */
 async function measurePeakRate(inside: "rate" | "slots"): Promise<number> {
   const deployment = new Deployment(1);

@@ -23,13 +23,13 @@ it.each([
         close() {},
       };
     });
-    const call = new Redlock([node], options).using("a", async (lease) => {
+    const call = new Redlock([node], options).using("a", async () => {
       await sleep(100);
       connections[0]!.isDead = true;
       await sleep(2 * options.ttlMs);
-      return lease.isHeld() ? "survives" : "is lost";
     });
-    expect(await run(call)).toBe(outcome);
+    const code = await run(call.catch((error) => error.code));
+    expect(code).toBe(outcome === "is lost" ? "LEASE_LOST" : undefined);
     node.close();
   },
 );

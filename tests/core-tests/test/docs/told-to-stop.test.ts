@@ -34,11 +34,9 @@ describe.each(["LEASE_LOST", "HOLD_LIMIT", "CLOSED"])("if the signal aborts with
     await expect(stop((redlock) => summarize(redlock, ask))).rejects.toMatchObject({ code });
   });
 
-  it("onLost replaces no error, and replaces a result only after a loss", async () => {
-    const run = (ask: Ask) =>
-      stop((redlock) => redlock.using("a", { onLost: "throw" }, ({ signal }) => ask(signal)));
+  it("`using` passes on an error, and turns a partial result into that reason", async () => {
+    const run = (ask: Ask) => stop((redlock) => redlock.using("a", ({ signal }) => ask(signal)));
     await expect(run(throwsOwnError)).rejects.toThrow("canceled");
-    const outcome = await run(endsQuietly).catch((error) => error.code);
-    expect(outcome).toBe(code === "LEASE_LOST" ? code : "half");
+    await expect(run(endsQuietly)).rejects.toMatchObject({ code, value: "half" });
   });
 });

@@ -119,9 +119,12 @@ it.each([
 });
 
 it.each<[keyof typeof WORK_EDITS, TextEdit]>([
-  ["report-lambda.ts", ["handler = async ()", "handler = async (event, context)"]],
+  [
+    "report-lambda.ts",
+    ['() => redlock.tryUsing("report:daily",', '(_, context) => redlock.tryUsing("a", { LIMITS },'],
+  ],
   // This one already takes `context`, but has a TTL of its own.
-  ["lambda.ts", ["ttlMs: 15_000, ", ""]],
+  ["lambda.ts", ["ttlMs: 15_000", "LIMITS"]],
 ])(
   "with the advice for Managed Instances, hung work in %s loses its lock soon after the function's timeout",
   async (name, preparation) => {
@@ -129,7 +132,7 @@ it.each<[keyof typeof WORK_EDITS, TextEdit]>([
     const [, advice] = /`(maxHoldMs: .*?)`/.exec(page)!;
     const { handler, test } = await load<{
       handler(event: SQSEvent, context: Context): Promise<unknown>;
-    }>(LAMBDA, name, preparation, ['onLost: "throw"', `$&, ttlMs: 3_000, ${advice}`]);
+    }>(LAMBDA, name, preparation, ["LIMITS", `ttlMs: 3_000, ${advice}`]);
     const event = { Records: [{ messageId: "message", body: "invoice" }] } as SQSEvent;
     const invoke = () => handler(event, { getRemainingTimeInMillis: () => 3_000 } as Context);
     const hang = vi.fn(() => new Promise(() => {}));
