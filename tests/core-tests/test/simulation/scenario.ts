@@ -46,6 +46,8 @@ export function play(
       retryJitter: 0,
       driftFactor: 0.01,
       fencing: false,
+      // Scenarios count their extensions, and let leases expire.
+      autoExtend: false,
       ...options.options,
     },
     traits: {

@@ -47,7 +47,8 @@ export class Executions implements NodeWitness {
     if (kind === "extend" && reply === 1 && isAfterHandOut(message, attempt)) {
       renewals.confirm(node, token, keys);
     }
-    if (kind === "release") this.#released(message, reply);
+    if (kind === "release") this.#released(node, message, reply);
+    if (kind === "check" && attempt?.releasedOn.has(node)) attempt.overtaken.add(message);
     world.log(node.id, message.unasked ? `${kind} again` : kind, token, shown(reply));
     const cause = this.#findCause(message, attempt);
     for (const key of keys) this.#look(node, key, message, cause);
@@ -85,14 +86,17 @@ export class Executions implements NodeWitness {
     return { askedMs, unasked: unasked || (kind === "extend" && isLate) };
   }
 
-  #released(message: Message, reply: NodeReply): void {
+  #released(node: SimulatedNode, message: Message, reply: NodeReply): void {
     const { world, attempts, terms } = this.#parts;
     const attempt = attempts.get(message.token);
     if (!attempt) return;
     const ms = commandTtlMs(message);
     // If a part of minHoldMs is left, the release shortens the keys' life instead of deleting them.
     if (ms > 0) attempt.standsUntilMs = Math.max(attempt.standsUntilMs, world.nowMs + ms * 1.1 + 2);
-    else if (isReleased(reply)) terms.deleted(attempt);
+    else if (isReleased(reply)) {
+      attempt.releasedOn.add(node);
+      terms.deleted(attempt);
+    }
   }
 
   #denied(node: SimulatedNode, { keys, token }: Message): void {

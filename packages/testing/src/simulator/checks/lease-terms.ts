@@ -10,6 +10,8 @@ import type { World } from "../world.ts";
 export interface Terms {
   readonly ttlMs: number;
   readonly autoExtend: boolean;
+  /** Whether `maxHoldMs` counts from the last call of `extend`, as it does if `acquire` extends by default. */
+  readonly postponesLimit: boolean;
   readonly minHoldMs: number;
   readonly maxHoldMs: number;
 }
@@ -38,13 +40,18 @@ export class LeaseTerms {
     lastingTtlsMs.add(ttlMs);
     attempt.askedTtlMs = ttlMs;
     const { terms, owner } = attempt;
-    if (asked || !terms) return;
+    if (!terms) return;
     const heldMs = owner.clock.monotonicNowMs() - attempt.heldSinceMs;
+    if (asked && terms.postponesLimit) {
+      const limitMs = heldMs + Math.max(terms.maxHoldMs, ttlMs);
+      attempt.holdLimitMs = Math.max(attempt.holdLimitMs, limitMs);
+    }
+    if (asked) return;
     // An extension that has begun may still repair keys and ask again.
-    if (heldMs > terms.maxHoldMs + 2.6 * this.#settings.nodeTimeoutMs + 1) {
+    if (heldMs > attempt.holdLimitMs + 2.6 * this.#settings.nodeTimeoutMs + 1) {
       this.#violate(
         attempt,
-        `is extended after ${shown(heldMs)}, maxHoldMs is ${shown(terms.maxHoldMs)}`,
+        `is extended after ${shown(heldMs)}, maxHoldMs allows ${shown(attempt.holdLimitMs)}`,
       );
     }
   }

@@ -82,6 +82,7 @@ export class Clients {
       process,
       redlock,
       settings,
+      autoExtend: options.autoExtend,
       chance,
     });
     this.everybody.push(client);

@@ -86,16 +86,24 @@ async function actOnce(client: SimulatedClient, around: Surroundings): Promise<v
         workUnder(client, around, holding),
       );
     case "acquire": {
-      const autoExtend = chance.odds(0.2);
+      const isExtended = chance.odds(0.2);
+      const autoExtend = chooseAutoExtend(isExtended, ttlMs);
       const holding = await client.acquire(resource, { ...options, waitMs, autoExtend });
-      await hold(client, around, holding, autoExtend);
+      await hold(client, around, holding, isExtended);
       return;
     }
     default: {
-      const holding = await client.tryAcquire(resource, options);
+      const autoExtend = chooseAutoExtend(false, ttlMs);
+      const holding = await client.tryAcquire(resource, { ...options, autoExtend });
       if (holding) await hold(client, around, holding, false);
     }
   }
+}
+
+/** Leaves the option out if the default has the same effect, so that the default is simulated, too. */
+function chooseAutoExtend(isExtended: boolean, ttlMs: number | undefined): boolean | undefined {
+  const isExtendedByDefault = ttlMs === undefined;
+  return isExtended === isExtendedByDefault ? undefined : isExtended;
 }
 
 function pickResource(client: SimulatedClient, { resources }: Surroundings): string | string[] {

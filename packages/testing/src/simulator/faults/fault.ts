@@ -1,8 +1,8 @@
 import type { LineDamage } from "../nodes/node-lines.ts";
 import type { Survival } from "../nodes/simulated-node.ts";
 
-/** The purpose of a command. `other` is a script that the simulator does not know. */
-export type MessageKind = "acquire" | "extend" | "release" | "look" | "other";
+/** The purpose of a command. `check` asks for keys that the next task reuses. `other` is a script that the simulator does not know. */
+export type MessageKind = "acquire" | "extend" | "release" | "look" | "check" | "other";
 
 interface At {
   /** In milliseconds of true time. */

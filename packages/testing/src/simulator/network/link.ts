@@ -85,7 +85,7 @@ export class Link implements RedisNode {
       this.subscribe = (channel, listener) => this.#subscribe(channel, listener);
     }
     this.#chance = chance;
-    this.#sent = { acquire: 0, extend: 0, release: 0, look: 0, other: 0 };
+    this.#sent = { acquire: 0, extend: 0, release: 0, look: 0, check: 0, other: 0 };
   }
 
   send(command: Command, options: SendOptions): Promise<unknown> {

@@ -15,6 +15,8 @@ export interface Scripts {
   readonly examining: ReadonlySet<string>;
 }
 
+const HOUR_MS = 3_600_000;
+
 const known = new WeakMap<RedlockClass, Promise<Scripts>>();
 
 /** Uses a build once, to find out which script has which purpose. */
@@ -55,6 +57,19 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
   kind = "release";
   await restored.release();
   await redlock.close({ graceMs: 0 });
+
+  // The second task reuses the keys of the first. These options let it do so even if this process is paused meanwhile.
+  kind = "check";
+  const busy = new Redlock([connect(memoryNode())], {
+    ttlMs: HOUR_MS,
+    retryDelayMs: HOUR_MS,
+    onNodeListMismatch: "ignore",
+  });
+  const first = await busy.acquire("lesson");
+  const second = busy.acquire("lesson", { waitMs: HOUR_MS });
+  await first.release();
+  await (await second).release();
+  await busy.close({ graceMs: 0 });
 
   // A repair sets keys, like an acquisition. The node that lacks the key answers after the majority, so that even a
   // changed build which counts votes wrongly keeps its lease.

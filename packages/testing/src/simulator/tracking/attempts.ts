@@ -80,6 +80,8 @@ export interface Attempt {
   terms: Terms | undefined;
   /** When holding began, by the monotonic clock of its process. */
   heldSinceMs: number;
+  /** When automatic extension has to end, in milliseconds after that. */
+  holdLimitMs: number;
   /** The last TTL that was requested, by acquisition or extension. */
   askedTtlMs: number | undefined;
   /** The TTLs that automatic extension may continue with. There is more than one after an extension by `addMs`. */
@@ -107,8 +109,12 @@ export interface Attempt {
   isInLine: boolean;
   /** Whether it has led to a lease. */
   isLease: boolean;
-  /** How often its keys were handed over inside the process, minus the known releases. */
-  passes: number;
+  /** For each node, when the last check was sent that it has confirmed. */
+  readonly checkedMs: Map<SimulatedNode, number>;
+  /** Nodes on which a release has deleted the keys, even if its sender does not know that yet. */
+  readonly releasedOn: Set<SimulatedNode>;
+  /** Checks that a node has executed after that. Their answers show no loss. */
+  readonly overtaken: Set<Message>;
   /** Whether its lease was handed over, so that the giver no longer removes its keys. */
   isHandedOver: boolean;
   /** The process that has started to release it. */
@@ -169,6 +175,7 @@ export class Attempts {
       isVoteHeldBack: false,
       terms: undefined,
       heldSinceMs: process.clock.monotonicNowMs(),
+      holdLimitMs: Infinity,
       askedTtlMs: undefined,
       lastingTtlsMs: new Set(),
       isHeldAtRelease: false,
@@ -183,7 +190,9 @@ export class Attempts {
       roundMs: undefined,
       isInLine: false,
       isLease: false,
-      passes: 0,
+      checkedMs: new Map(),
+      releasedOn: new Set(),
+      overtaken: new Set(),
       isHandedOver: false,
       releasedBy: undefined,
       undo: new Map(),

@@ -20,6 +20,8 @@ export interface Operation {
   readonly process: Process;
   readonly keys: readonly string[];
   readonly startedMs: number;
+  /** When it began, in true time. */
+  readonly calledMs: number;
   /** When it began, by the monotonic clock of its process. */
   readonly monotonicMs: number;
   /** How long it may take, in milliseconds during which the process runs. */
@@ -75,6 +77,7 @@ export class Operations {
       process,
       keys,
       startedMs,
+      calledMs: this.#world.nowMs,
       monotonicMs: process.clock.monotonicNowMs(),
       boundMs: boundMs + SLACK_MS,
       waitMs,

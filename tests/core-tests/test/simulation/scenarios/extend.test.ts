@@ -211,7 +211,7 @@ it("a lease that is lost after a repair is undone on the repaired node, too", as
 
 it("automatic extension goes on while a minority is silent, with the last requested TTL", async () => {
   const holder: Part = async (client) => {
-    await client.using("a", {}, async (holding) => {
+    await client.using("a", { autoExtend: true }, async (holding) => {
       await holding.extend(TTL_MS * 2);
       await client.sleep(TTL_MS * 4);
       expect(holding.isHeld()).toBe(true);

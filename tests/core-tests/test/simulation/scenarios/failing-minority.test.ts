@@ -22,7 +22,7 @@ describe.each([
   it("a lease lasts while a changing majority that keeps its data answers", async () => {
     const durationMs = TTL_MS * 1.2;
     const holder: Part = (client) =>
-      client.using("a", {}, async (holding) => {
+      client.using("a", { autoExtend: true }, async (holding) => {
         await client.sleep(durationMs * 3);
         if (!holding.isHeld()) client.violate("progress", "a minority has ended the lease");
       });
