@@ -17,8 +17,8 @@ export const ELECTING: readonly Mutation[] = [
     world: "elections",
     violates: ["office"],
     where: "QuorumLeaderTerm.abort",
-    anchor: "this.#$leaseState.abort(reason);",
-    replacement: "this.#$leaseState.abort(reason); this.leave();",
+    anchor: "this.#$leaseState.notice.abort(reason);",
+    replacement: "this.#$leaseState.notice.abort(reason); this.leave();",
   },
   {
     // If a leader's lease has ended by its clock, its keys are released only after its work has ended.

@@ -1,5 +1,28 @@
 import type { Mutation } from "../mutation.ts";
 
+/** The tasks of one process often reuse keys, and their first checks are so slow that a release can overtake them. */
+const BUSY_PROCESS: Mutation["conditions"] = {
+  nodes: 1,
+  clients: 1,
+  faults: [1, 2, 3].map((nth) => ({
+    kind: "message",
+    atMs: 0,
+    client: 0,
+    node: 0,
+    command: "check",
+    nth,
+    delayRequestMs: 200,
+  })),
+  options: { ttlMs: 500, nodeTimeoutMs: 250, retryDelayMs: 500, fencing: false },
+  // No seed has the restart guard if this option is given.
+  excusesLostData: true,
+  traits: {
+    tasks: 6,
+    resources: ["a"],
+    link: { leastDelayMs: 0.1, typicalDelayMs: 1, ordered: false, honoursAbort: false, rejects: 0 },
+  },
+};
+
 /** Rules by which a holder learns that its lease has ended. */
 export const LOSING: readonly Mutation[] = [
   {
@@ -72,5 +95,23 @@ export const LOSING: readonly Mutation[] = [
     where: "LossNotice.report",
     anchor: 'this.#$surroundings.events.emit("lost", { resources, error });',
     replacement: "",
+  },
+  {
+    // A release that leaves its keys to the next task waits for the nodes to confirm that they are still there.
+    name: "the check of reused keys",
+    conditions: BUSY_PROCESS,
+    violates: ["agreement"],
+    where: "LeaseState.#startRelease",
+    anchor: "await $round.until($majorityAnswer)",
+    replacement: 'await (lock.claim.phase === "released" ? $round.until($majorityAnswer) : "yes")',
+  },
+  {
+    // On nodes without order, a release waits for the checks of earlier tasks, which would take it for a loss.
+    name: "checks before the release",
+    conditions: BUSY_PROCESS,
+    violates: ["agreement"],
+    where: "Claim.release",
+    anchor: "this.#$checks.$beforeRelease(() => $release.send());",
+    replacement: "$release.send();",
   },
 ];
