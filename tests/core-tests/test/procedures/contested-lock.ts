@@ -53,11 +53,15 @@ export class ContestedLock {
     };
   }
 
-  /** Acquires the lock on a bare majority, as after a race whose loser has had the other servers for a moment. */
+  /**
+   * Acquires the lock on a bare majority, as after a race whose loser has had the other servers for a moment. The lease
+   * expires unless `autoExtend` is set, because an extension would put its key on the other servers, too.
+   */
   async hold(options: RedlockOptions = {}, list = "ABC"): Promise<Lease> {
     const others = this.servers(list.slice(Math.floor(list.length / 2) + 1));
     for (const server of others) server.execute(["SET", "lock:job", "loser", "PX", "100"]);
-    const lease = await this.run(this.startProcess(options, list).acquire("job"));
+    const holder = this.startProcess({ autoExtend: false, ...options }, list);
+    const lease = await this.run(holder.acquire("job"));
     this.isHeld = () => lease.isHeld();
     return lease;
   }

@@ -117,7 +117,7 @@ async function trespass(): Promise<void> {
 
 /** Stays four times as long as its lease lasts, like a program that ignores the deadline. */
 async function overstay(): Promise<void> {
-  const { token } = await redlock.acquire("ledger", { waitMs: 3_000 });
+  const { token } = await redlock.acquire("ledger", { waitMs: 3_000, autoExtend: false });
   const deadlineMs = Date.now() + 4 * ttlMs;
   const visit = { token, resources: ["ledger"], deadlineMs, held: true };
   const entry = await detector.enter(visit);

@@ -29,7 +29,8 @@ async function prepareOperations(
   redlock: Redlock,
   server: RealServer,
 ): Promise<Record<string, Operation>> {
-  const lease = await redlock.acquire("ours");
+  // An automatic extension would count for whichever operation runs then.
+  const lease = await redlock.acquire("ours", { autoExtend: false });
   const take = (resources: string[]): Promise<unknown> =>
     server.command("MSET", ...resources.flatMap((resource) => [`lock:${resource}`, "rival"]));
   const permit = async (name: string, permits: number, taken: number): Promise<Operation> => {

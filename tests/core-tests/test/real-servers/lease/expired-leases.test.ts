@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { LeaseLostError } from "@redlatch/core";
+import { type Lease, LeaseLostError } from "@redlatch/core";
 import { pollUntil } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import { ioredis } from "../harness/ioredis.ts";
@@ -13,7 +13,7 @@ describe(`an expired lease (${harness.title})`, () => {
   const ttlMs = 2_000;
 
   it("an expired lease is released with `expired`", async () => {
-    const lease = await (await bed.client({ ttlMs })).acquire("a");
+    const lease = await (await bed.client()).acquire("a", { ttlMs });
     await pollUntil("the keys expired", async () => (await bed.keys()).flat().length === 0);
     expect(lease.isHeld()).toBe(false);
     expect(await lease.release()).toBe("expired");
@@ -21,7 +21,7 @@ describe(`an expired lease (${harness.title})`, () => {
   });
 
   it("an expired lease is released with `expired`, and a later holder keeps its keys", async () => {
-    const lease = await (await bed.client({ ttlMs })).acquire("a");
+    const lease = await (await bed.client()).acquire("a", { ttlMs });
     const next = await (await bed.client()).acquire("a");
     expect(await lease.release()).toBe("expired");
     await next.extend();
@@ -29,20 +29,20 @@ describe(`an expired lease (${harness.title})`, () => {
   });
 
   it("an expired lease does not cost the result of the work", async () => {
-    const redlock = await bed.client({ ttlMs });
-    const outlived = redlock.using("a", { autoExtend: false }, async (lease) => {
+    const redlock = await bed.client({ ttlMs, autoExtend: false });
+    const outlive = async (lease: Lease) => {
       await sleep(1.5 * ttlMs);
       return `held: ${lease.isHeld()}`;
-    });
-    expect(await outlived).toBe("held: false");
-    const thrown = redlock.using("a", { autoExtend: false }, async () => {
+    };
+    const error = await redlock.using("a", outlive).catch((reason) => reason);
+    expect(error).toBeInstanceOf(LeaseLostError);
+    expect(error.value).toBe("held: false");
+    expect(await redlock.using("a", { onLost: "return" }, outlive)).toBe("held: false");
+    const thrown = redlock.using("a", async () => {
       await sleep(1.5 * ttlMs);
       throw new RangeError("of the work");
     });
     await expect(thrown).rejects.toThrow(new RangeError("of the work"));
-    const options = { autoExtend: false, onLost: "throw" } as const;
-    const told = redlock.using("a", options, () => sleep(1.5 * ttlMs));
-    await expect(told).rejects.toBeInstanceOf(LeaseLostError);
     await bed.expectNothingLeft();
   });
 });

@@ -22,7 +22,7 @@ describe(`an extension (${harness.title})`, () => {
   }
 
   it("an extension to a shorter TTL moves neither the deadline nor the keys' expiry back", async () => {
-    const lease = await (await bed.client()).acquire("a");
+    const lease = await (await bed.client()).acquire("a", { autoExtend: false });
     const { deadline } = lease;
     await lease.extend(bed.ttlMs / 10);
     expect(lease.deadline).toBe(deadline);
@@ -37,7 +37,7 @@ describe(`an extension (${harness.title})`, () => {
     const redlock = await bed.client({ ttlMs: 6_000 });
     let extensions = 0;
     redlock.on("extended", () => extensions++);
-    const lease = await redlock.acquire("a", { autoExtend: true });
+    const lease = await redlock.acquire("a");
     await lease.extend(shorterMs);
     let { deadline } = lease;
     // Until the shorter ttl, too, has moved the deadline three times.
@@ -59,7 +59,7 @@ describe(`an extension (${harness.title})`, () => {
     async (kind) => {
       const proxies = await bed.proxies();
       const redlock = bed.redlock(await bed.connectedNodes(proxies));
-      const lease = await redlock.acquire("a");
+      const lease = await redlock.acquire("a", { autoExtend: false });
       const { deadline } = lease;
       // One lost reply would only make the core ask again.
       for (const proxy of proxies) proxy.dropReplies(Infinity);

@@ -16,6 +16,9 @@ function expectLost(lease: Lease): void {
   expect(() => lease.assertHeld()).toThrow(LeaseLostError);
 }
 
+/** An automatic extension could find a loss, or repair it, before the test does. */
+const EXTENDED_BY_TEST = { autoExtend: false };
+
 const harness = ioredis(10_000);
 
 describe(`lost keys (${harness.title})`, () => {
@@ -34,7 +37,7 @@ describe(`lost keys (${harness.title})`, () => {
     const redlock = await bed.client();
     const lost: unknown[] = [];
     redlock.on("lost", ({ error }) => lost.push(error));
-    const lease = await redlock.acquire("a");
+    const lease = await redlock.acquire("a", EXTENDED_BY_TEST);
     await bed.untilEverywhere("a");
     await flushAll(bed.servers.slice(0, 3));
     await expect(lease.extend()).rejects.toBeInstanceOf(LeaseLostError);
@@ -44,7 +47,7 @@ describe(`lost keys (${harness.title})`, () => {
   });
 
   it("automatic extension reports keys that are lost on 3 of 5 nodes, well before the deadline", async () => {
-    const lease = await (await bed.client()).acquire("a", { autoExtend: true });
+    const lease = await (await bed.client()).acquire("a");
     const { deadline } = lease;
     await bed.untilEverywhere("a");
     await flushAll(bed.servers.slice(0, 3));
@@ -57,7 +60,7 @@ describe(`lost keys (${harness.title})`, () => {
   });
 
   it("keys that had been repaired are released after the keys are lost on 3 of 5 nodes", async () => {
-    const lease = await (await bed.client()).acquire("a");
+    const lease = await (await bed.client()).acquire("a", EXTENDED_BY_TEST);
     await bed.untilEverywhere("a");
     await flushAll(bed.servers.slice(0, 2));
     await bed.untilEverywhere("a", lease);
@@ -76,7 +79,7 @@ describe(`lost keys (${harness.title})`, () => {
       const late = holdingNode(sent.node);
       const nodeTimeoutMs = bed.ttlMs / 10;
       const redlock = bed.redlock([late.node, ...others], { nodeTimeoutMs });
-      const lease = await redlock.acquire("a");
+      const lease = await redlock.acquire("a", EXTENDED_BY_TEST);
       await bed.untilEverywhere("a");
       await flushAll(bed.servers.slice(0, 1));
       // The extension passes and finds the key missing; the repair that follows is kept back.
@@ -94,7 +97,7 @@ describe(`lost keys (${harness.title})`, () => {
   );
 
   it("others get the lock at once after its keys are lost on 3 of 5 nodes, even if the holder has not noticed", async () => {
-    const lease = await (await bed.client()).acquire("a");
+    const lease = await (await bed.client()).acquire("a", EXTENDED_BY_TEST);
     await bed.untilEverywhere("a");
     await flushAll(bed.servers.slice(0, 3));
     const other = await bed.client();
@@ -128,7 +131,7 @@ describe(`lost keys (${harness.title})`, () => {
   );
 
   it("a lock that was stolen on 3 of 5 nodes never comes back, even when the thief is gone", async () => {
-    const lease = await (await bed.client()).acquire("a");
+    const lease = await (await bed.client()).acquire("a", EXTENDED_BY_TEST);
     await bed.untilEverywhere("a");
     await bed.occupy("a", bed.servers.slice(0, 3));
     await expect(lease.extend()).rejects.toBeInstanceOf(LeaseLostError);
@@ -139,7 +142,7 @@ describe(`lost keys (${harness.title})`, () => {
   });
 
   it("a lease lasts if its lock is stolen only on a minority", async () => {
-    const lease = await (await bed.client()).acquire("a");
+    const lease = await (await bed.client()).acquire("a", EXTENDED_BY_TEST);
     await bed.untilEverywhere("a");
     await bed.occupy("a", bed.servers.slice(0, 2));
     await lease.extend();

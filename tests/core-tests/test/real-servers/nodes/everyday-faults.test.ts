@@ -27,7 +27,7 @@ function connect(
   const connections = servers.map(({ url }, index) => harness.connect(url, `node-${index}`));
   const redlock = new Redlock(
     connections.map(({ node }) => node),
-    { ttlMs: TTL_MS, nodeTimeoutMs: 1_000, autoExtend: true, ...options },
+    { ttlMs: TTL_MS, nodeTimeoutMs: 1_000, ...options },
   );
   test.onTestFinished(async () => {
     await redlock.close({ graceMs: 0 });

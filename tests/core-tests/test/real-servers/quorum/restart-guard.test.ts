@@ -107,7 +107,8 @@ describe.each(DISASTERS)("$what", ({ persistence, accompany, prepare, strike }) 
     await accompany?.(two);
     if (options.restartGuard) await client([one, two, three], options).trustNodes();
     await prepare?.(two);
-    const lease = await client([one, two, undefined], options).acquire("a");
+    // An extension would give server 2 its key again.
+    const lease = await client([one, two, undefined], options).acquire("a", { autoExtend: false });
     const instead = (await strike(two)) ?? two;
     const answer = await attempt(client([undefined, instead, three], options));
     expect(lease.isHeld()).toBe(true);
@@ -127,7 +128,7 @@ it("kill -9 and a restart with every write on the disk (AOF always) lose no lock
   const servers = await start(1, "aof-always");
   const options = { ...OPTIONS, restartGuard: { maxTtlMs: 30_000, durable: true } };
   await client(servers, options).trustNodes();
-  const lease = await client(servers, options).acquire("b");
+  const lease = await client(servers, options).acquire("b", { autoExtend: false });
   await servers[0].restart();
   const later = client(servers, options);
   expect(await later.tryAcquire("b")).toBeNull();

@@ -18,7 +18,7 @@ function createNode(server: RealServer, name: string, minReplicas = 0) {
 
 function startProcess(...nodes: ConstructorParameters<typeof Redlock>[0]): Redlock {
   const restartGuard = { maxTtlMs: TTL_MS };
-  const redlock = new Redlock(nodes, { restartGuard, ttlMs: TTL_MS, autoExtend: true });
+  const redlock = new Redlock(nodes, { restartGuard, ttlMs: TTL_MS });
   onTestFinished(() => redlock.close({ graceMs: 0 }));
   return redlock;
 }
