@@ -47,6 +47,16 @@ export const BUSY_LOCKS: readonly Workload[] = [
     },
   },
   {
+    name: "4 tasks of one process keep a lock busy with holds of 2 ms",
+    clients,
+    roundTripsMs: [4],
+    run(world) {
+      const lock = plainLock(world.start());
+      const tasks = times(4, () => lock);
+      return loop(world, tasks, 50, around(world, 2));
+    },
+  },
+  {
     name: "6 processes keep two resources busy",
     clients,
     roundTripsMs: [1],
