@@ -66,9 +66,9 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
     onNodeListMismatch: "ignore",
   });
   const first = await busy.acquire("lesson");
-  const second = busy.acquire("lesson", { waitMs: HOUR_MS });
+  // It is not awaited, because a changed build may never wake it.
+  busy.acquire("lesson", { waitMs: HOUR_MS }).catch(() => {});
   await first.release();
-  await (await second).release();
   await busy.close({ graceMs: 0 });
 
   // A repair sets keys, like an acquisition. The node that lacks the key answers after the majority, so that even a
