@@ -90,7 +90,8 @@ async function waitForTurn(): Promise<void> {
   const waitMs = chance.pick([0, 200, 1_000, 3_000]);
   const autoExtend = chance.uniform() < 0.3;
   const [lease, waitedMs] = await timed(waitMs + nodeTimeoutMs, () =>
-    redlock.acquire(resources, { waitMs, autoExtend }),
+    // Faults make leases lost, which `useLease` checks. A warning would count as a failure.
+    redlock.acquire(resources, { waitMs, autoExtend, onLost: "return" }),
   );
   detector.acquired({ roundMs: lease.deadline - VALIDITY_MS, acquiredMs: Date.now() });
   total.acquisitions++;
