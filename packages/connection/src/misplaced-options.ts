@@ -53,6 +53,6 @@ function findFix(name: string): string | undefined {
   if (name === "keyPrefix")
     return `remove it, which leaves the locks where they are. ${PREFIX_ADVICE}`;
   if (REDLOCK_OPTIONS.includes(name)) return `pass it to new Redlock(nodes, { ${name} })`;
-  const isMisspelt = /replica/i.test(name) && !REPLICA_OPTIONS.includes(name);
+  const isMisspelt = /replica|^min_?rep/i.test(name) && !REPLICA_OPTIONS.includes(name);
   return isMisspelt ? "rename it to minReplicas, or remove it" : undefined;
 }

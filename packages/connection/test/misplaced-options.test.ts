@@ -37,7 +37,7 @@ it.each(Object.entries(REDLOCK_OPTIONS))(
   },
 );
 
-it.each(["replicas", "minReplica", "minreplicas", "min_replicas"])(
+it.each(["replicas", "minReplica", "minReplics", "minreplicas", "min_replicas"])(
   "adapters refuse the misspelt option %s",
   (name) => {
     expect(() => refuseMisplacedOptions({ [name]: 1 })).toThrow(
