@@ -48,7 +48,8 @@ export class Executions implements NodeWitness {
       renewals.confirm(node, token, keys);
     }
     if (kind === "release") this.#released(node, message, reply);
-    if (kind === "check" && attempt?.releasedOn.has(node)) attempt.overtaken.add(message);
+    if (kind === "check" && attempt?.releasedOn.get(node)?.from === message.from)
+      attempt.overtaken.add(message);
     world.log(node.id, message.unasked ? `${kind} again` : kind, token, shown(reply));
     const cause = this.#findCause(message, attempt);
     for (const key of keys) this.#look(node, key, message, cause);
@@ -94,7 +95,7 @@ export class Executions implements NodeWitness {
     // If a part of minHoldMs is left, the release shortens the keys' life instead of deleting them.
     if (ms > 0) attempt.standsUntilMs = Math.max(attempt.standsUntilMs, world.nowMs + ms * 1.1 + 2);
     else if (isReleased(reply)) {
-      attempt.releasedOn.add(node);
+      attempt.releasedOn.set(node, message);
       terms.deleted(attempt);
     }
   }

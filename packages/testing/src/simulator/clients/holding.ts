@@ -44,7 +44,7 @@ export class Holding {
   }
 
   async release(): Promise<ReleaseOutcome> {
-    const { checker, process, settings } = this.client;
+    const { checker, process } = this.client;
     // After a hand-over, this holder no longer releases the lease.
     const again = this.#releasing || this.#handedOver;
     this.#releasing = true;
@@ -52,7 +52,12 @@ export class Holding {
     const { keys } = this.#belief;
     // A lost lease has already left the local queue.
     const kind = this.#belief.isOver ? "late release" : "release";
-    const operation = checker.operations.start(kind, process, keys, settings.nodeTimeoutMs);
+    const operation = checker.operations.start(
+      kind,
+      process,
+      keys,
+      checker.releaseBoundMs(this.lease),
+    );
     const outcome = await this.lease.release();
     checker.released(operation, this.lease, outcome, again);
     return outcome;

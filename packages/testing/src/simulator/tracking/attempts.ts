@@ -109,11 +109,13 @@ export interface Attempt {
   isInLine: boolean;
   /** Whether it has led to a lease. */
   isLease: boolean;
+  /** Whether a later task of the process has gone on with its keys. */
+  isReused: boolean;
   /** For each node, when the last check was sent that it has confirmed. */
   readonly checkedMs: Map<SimulatedNode, number>;
-  /** Nodes on which a release has deleted the keys, even if its sender does not know that yet. */
-  readonly releasedOn: Set<SimulatedNode>;
-  /** Checks that a node has executed after that. Their answers show no loss. */
+  /** The release that has deleted the keys on each node, even if its sender does not know that yet. */
+  readonly releasedOn: Map<SimulatedNode, Message>;
+  /** Checks that a release of their own process has overtaken. Their answers show no loss. */
   readonly overtaken: Set<Message>;
   /** Whether its lease was handed over, so that the giver no longer removes its keys. */
   isHandedOver: boolean;
@@ -190,8 +192,9 @@ export class Attempts {
       roundMs: undefined,
       isInLine: false,
       isLease: false,
+      isReused: false,
       checkedMs: new Map(),
-      releasedOn: new Set(),
+      releasedOn: new Map(),
       overtaken: new Set(),
       isHandedOver: false,
       releasedBy: undefined,

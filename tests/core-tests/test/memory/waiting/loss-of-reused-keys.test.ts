@@ -113,7 +113,7 @@ it("a batch of short tasks shares its checks, and still learns of a loss", async
 });
 
 it.each([1, 3])(
-  "a busy lock with holds of 2 ms is in use over 90 %% of the time on %i servers",
+  "a busy lock with holds of 2 ms is in use over 90 percent of the time on %i servers",
   async (count) => {
     const world = new Deployment(count);
     const redlock = world.redlock();

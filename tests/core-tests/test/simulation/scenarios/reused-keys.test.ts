@@ -44,19 +44,20 @@ it("a release does not overtake the slow check of the task before, which would r
   ]);
 });
 
-it("a release that has to wait for a slow check still ends within one timeout", async () => {
-  const holder: Part = (client) => passKeysOn(client, (second) => second.release());
+it("a release that has to wait for a slow check ends within two timeouts", async () => {
+  const holder: Part = (client) =>
+    passKeysOn(client, async (second) => expect(await second.release()).toBe("released"));
   const delayMs = NODE_TIMEOUT_MS * 0.75;
   await expectKept([holder], [...delay("check", delayMs), ...delay("release", delayMs)]);
 });
 
-it("a process that restores reused keys and releases them causes no false loss for the task before", async () => {
+it("a check that finds no keys reports a loss even after a hand-over, which might hide a real one", async () => {
   let handle: LeaseHandle | undefined;
   const holder: Part = async (client) => {
     const outcome = await passKeysOn(client, (second) => {
       handle = second.handOver();
     });
-    expect(outcome).toBe("released");
+    expect(outcome).toBe("expired");
   };
   const taker: Part = async (client) => {
     while (!handle) await client.sleep(1);
