@@ -55,7 +55,10 @@ export async function runTick(
       await lease.release({ minHoldMs: 0 });
       throw error;
     }
-    return (await lease.release()) === "released" ? "ran" : "ran unmarked";
+    // A lease that has expired deletes its keys instead of keeping them.
+    const wasHeld = lease.isHeld();
+    const outcome = await lease.release();
+    return wasHeld && outcome === "released" ? "ran" : "ran unmarked";
   };
   let told = false;
   // Checks the clock, too, because timers are late if the machine was asleep.

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { QuorumUnreachableError, Redlock } from "redlatch";
 import { type MemoryNode, memoryNode } from "redlatch/testing";
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import type { Job, Tick } from "../src/job.ts";
 import { runTick } from "../src/run-tick.ts";
 
@@ -122,6 +122,12 @@ it("a tick is done, but not marked, if the servers lose its lock during the run"
   };
   expect(await take("one", createTick(5_000), job).outcome).toBe("ran unmarked");
   expect(started).toEqual(["one"]);
+});
+
+it("a tick is done, but not marked, if its lease expires while the servers still have the lock", async () => {
+  using now = vi.spyOn(Date, "now");
+  const job: Job = async () => void now.mockReturnValue(Date.now() + 60_000);
+  expect(await take("one", createTick(5_000), job).outcome).toBe("ran unmarked");
 });
 
 it("a tick is done if its job finishes although the Redlock closes", async () => {

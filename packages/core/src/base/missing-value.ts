@@ -19,7 +19,7 @@ export function checkIdentifier(name: string, text: string): void {
   const mistake = describeMissingValue(text);
   if (mistake === undefined) return;
   throw new TypeError(
-    `${name} ${mistake}, so unrelated calls would share it: check the values from which you build it. Write an optional one as value ?? "none", and free text as JSON.stringify(text)`,
+    `${name} ${mistake}, so unrelated calls would share it: check the values from which you build it. Write an optional one as value ?? "none", and free text as encodeURIComponent(JSON.stringify(text))`,
   );
 }
 

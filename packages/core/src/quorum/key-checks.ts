@@ -22,7 +22,8 @@ export class KeyChecks {
   /** The check that waits for one of these. */
   #unsent: TimedRound | undefined;
   #areKeysGone = false;
-  #isReleased = false;
+  /** Whether a release may be on its way. */
+  #mayBeReleased = false;
 
   constructor(nodeGroup: NodeGroup, settings: Settings, command: ScriptCommand) {
     this.#nodeGroup = nodeGroup;
@@ -51,8 +52,14 @@ export class KeyChecks {
       round.onDecision(majorityAnswer, () => this.beforeRelease(release));
       return;
     }
-    this.#isReleased = true;
+    this.#mayBeReleased = true;
     release();
+  }
+
+  /** Notes that another process may release the keys now. That release cannot wait for a check. */
+  letGo(): void {
+    this.#sendUnsent();
+    this.#mayBeReleased = true;
   }
 
   #createRound(): TimedRound {
@@ -64,8 +71,8 @@ export class KeyChecks {
       send: (node, index, onVote, options) => {
         if (this.#nodeGroup.health[index]?.isSuspected) return onVote(skippedVote(node));
         requestVote(node, command, options, (vote) => {
-          // If most nodes keep the order, the release does not wait for the others.
-          const mayBeOvertaken = vote.outcome === "denied" && this.#isReleased && !node.ordered;
+          // If most nodes keep the order, our own release does not wait for the others either.
+          const mayBeOvertaken = vote.outcome === "denied" && this.#mayBeReleased && !node.ordered;
           onVote(mayBeOvertaken ? skippedVote(node) : vote);
         });
       },

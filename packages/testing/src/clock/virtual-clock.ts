@@ -172,8 +172,8 @@ export class VirtualClock implements Clock {
  *
  * const clock = virtualClock();
  * const nodes = [1, 2, 3].map(() => memoryNode({ clock }));
- * const redlock = new Redlock(nodes, { clock, ttlMs: 10_000 });
- * const lease = await clock.runUntil(redlock.acquire("invoice:42"));
+ * const redlock = new Redlock(nodes, { clock });
+ * const lease = await clock.runUntil(redlock.acquire("invoice:42", { ttlMs: 10_000 }));
  * await clock.advance(10_000);
  * console.log(lease.isHeld()); // false
  * ```

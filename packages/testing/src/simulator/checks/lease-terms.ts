@@ -16,6 +16,10 @@ export interface Terms {
   readonly maxHoldMs: number;
 }
 
+/** How long automatic extension may go on after a call that has asked for `ttlMs`. */
+export const holdLimitMs = ({ postponesLimit, maxHoldMs }: Terms, ttlMs: number): number =>
+  postponesLimit ? Math.max(maxHoldMs, ttlMs) : maxHoldMs;
+
 /** Checks that leases live neither too short nor too long, and are extended in time. */
 export class LeaseTerms {
   readonly #world: World;
@@ -43,7 +47,7 @@ export class LeaseTerms {
     if (!terms) return;
     const heldMs = owner.clock.monotonicNowMs() - attempt.heldSinceMs;
     if (asked && terms.postponesLimit) {
-      const limitMs = heldMs + Math.max(terms.maxHoldMs, ttlMs);
+      const limitMs = heldMs + holdLimitMs(terms, ttlMs);
       attempt.holdLimitMs = Math.max(attempt.holdLimitMs, limitMs);
     }
     if (asked) return;

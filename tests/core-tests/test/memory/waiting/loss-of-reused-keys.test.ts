@@ -58,6 +58,16 @@ it("the task that has reused lost keys is told within a round trip, and the one 
   expect(readCodes(outcomes)).toEqual(["LEASE_LOST", "LEASE_LOST", "resolved"]);
 });
 
+it("a task whose lock is lost throws although the next one hands the keys over", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock({}, (node) => ({ ...node, send: node.send, ordered: true }));
+  const calls = [
+    redlock.using("a", () => world.servers[0]!.flush()),
+    redlock.acquire("a").then((lease) => lease.handOver()),
+  ];
+  expect(readCodes(await world.run(Promise.allSettled(calls)))).toEqual(["LEASE_LOST", "resolved"]);
+});
+
 it("reused keys report no loss if only a minority has lost them", async () => {
   const world = new Deployment(3);
   const redlock = world.redlock();

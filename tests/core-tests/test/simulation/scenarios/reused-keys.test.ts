@@ -51,13 +51,13 @@ it("a release that has to wait for a slow check ends within two timeouts", async
   await expectKept([holder], [...delay("check", delayMs), ...delay("release", delayMs)]);
 });
 
-it("a check that finds no keys reports a loss even after a hand-over, which might hide a real one", async () => {
+it("a process that restores reused keys and releases them causes no false loss for the task before", async () => {
   let handle: LeaseHandle | undefined;
   const holder: Part = async (client) => {
     const outcome = await passKeysOn(client, (second) => {
       handle = second.handOver();
     });
-    expect(outcome).toBe("expired");
+    expect(outcome).toBe("unreachable");
   };
   const taker: Part = async (client) => {
     while (!handle) await client.sleep(1);

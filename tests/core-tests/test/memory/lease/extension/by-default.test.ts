@@ -64,6 +64,14 @@ it("a lease that is extended by default reaches no limit within the TTL that ext
   expect(lease.signal.reason).toMatchObject({ code: "HOLD_LIMIT" });
 });
 
+it("a lease that is extended by default reaches no limit within the Redlock's long TTL", async () => {
+  const { world, lease } = await acquire({ ttlMs: 7_200_000 });
+  await world.clock.advance(5_400_000);
+  await world.run(lease.extend());
+  await world.clock.advance(5_400_000);
+  expect(lease.signal.aborted).toBe(false);
+});
+
 it("extend() does not move the limit of a lease with autoExtend", async () => {
   const { world, lease } = await acquire({ maxHoldMs: 30_000 }, { autoExtend: true });
   await world.clock.advance(29_000);

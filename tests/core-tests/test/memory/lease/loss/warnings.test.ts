@@ -199,6 +199,15 @@ describe.each([
     expect(await lead(election)).toEqual([]);
   });
 
+  it(`a lost term of ${name} is printed if it shows only after the event deposed`, async () => {
+    const election = createElection();
+    election.on("deposed", () => {});
+    let terms = 0;
+    election.run(() => (terms++ === 0 ? node.flush() : new Promise(() => {})));
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(getWarnings()).toHaveLength(1);
+  });
+
   it(`a lost term of ${name} is not printed if onLost is "return"`, async () => {
     expect(await lead(createElection(), { onLost: "return" })).toEqual([]);
   });
