@@ -29,7 +29,9 @@ it("a late write destroys an update, and with a fencing token it does not", asyn
 });
 
 it("a late writer learns of its loss, and is not said to have held its write back", async () => {
-  const { happenings } = await runStory("late-write");
+  const { session, happenings } = await runStory("late-write");
+  // The story ends with the write, and the call throws after its release.
+  await session.cluster.clock.advance(1_000);
   expect([count(happenings, "lost-after-write", "A"), count(happenings, "lost")]).toEqual([1, 0]);
 });
 

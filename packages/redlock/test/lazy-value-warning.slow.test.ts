@@ -13,7 +13,9 @@ it("using warns once if its routine returns a generator, and not if the routine 
   await redlock.using(["read"], 5_000, async () => [...rows()]);
   for (const name of ["a", "b"])
     expect([...(await redlock.using([name], 5_000, async () => rows()))]).toEqual([1]);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('"a" has returned a generator')]]);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining('"a" has run, and has returned a generator')],
+  ]);
 });
 
 it("using warns if its routine returns an Observable", async () => {
@@ -21,5 +23,7 @@ it("using warns if its routine returns an Observable", async () => {
   const grant = async () => 1;
   const redlock = new Redlock([{ eval: grant, evalsha: grant }]);
   await redlock.using(["a"], 5_000, async () => ({ "@@observable"() {}, subscribe() {} }));
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('"a" has returned an Observable')]]);
+  expect(warn.mock.calls).toEqual([
+    [expect.stringContaining('"a" has run, and has returned an Observable')],
+  ]);
 });

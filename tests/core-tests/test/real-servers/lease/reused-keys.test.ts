@@ -14,23 +14,29 @@ const LATENCY_MS = 3;
 interface Call {
   token?: string;
   error?: unknown;
+  isOver?: boolean;
 }
 
 /** Lets several tasks take turns. Returns their calls, in the order in which they got the lock. */
-async function keepBusy(redlock: Redlock, beforeEnd?: (index: number) => unknown): Promise<Call[]> {
+async function keepBusy(
+  redlock: Redlock,
+  beforeEnd?: (earlier: readonly Call[]) => unknown,
+): Promise<Call[]> {
   const calls: Call[] = [];
   const runTask = async () => {
     for (let count = 0; count < CALLS / TASKS; count++) {
       const call: Call = {};
       const work = async ({ token }: Lease) => {
         call.token = token;
-        const index = calls.push(call) - 1;
+        const earlier = [...calls];
+        calls.push(call);
         await sleep(HOLD_MS);
-        await beforeEnd?.(index);
+        await beforeEnd?.(earlier);
       };
       await redlock.using("a", work).catch((error) => {
         call.error = error;
       });
+      call.isOver = true;
     }
   };
   await Promise.all(Array.from({ length: TASKS }, runTask));
@@ -66,8 +72,11 @@ for (const harness of [ioredis(60_000), upstash(60_000)]) {
       // The streak outlasts the deletion, also on a busy machine.
       const redlock = await connect(60_000);
       const victim = 5;
-      const calls = await keepBusy(redlock, async (index) => {
-        if (index === victim) await bed.servers[0]!.command("DEL", "lock:a");
+      const calls = await keepBusy(redlock, async (earlier) => {
+        if (earlier.length !== victim) return;
+        // Otherwise the check of an earlier task could find the loss, which would end the streak.
+        await expect.poll(() => earlier.every(({ isOver }) => isOver)).toBe(true);
+        await bed.servers[0]!.command("DEL", "lock:a");
       });
       const { token, error } = calls[victim]!;
       expect([calls[victim - 1]!.token, calls[victim + 1]!.token]).toEqual([token, token]);
