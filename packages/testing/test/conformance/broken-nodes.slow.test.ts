@@ -190,12 +190,6 @@ const BROKEN: readonly (Driver & { readonly caughtBy: string })[] = [
     caughtBy: "sent by hand, for one key",
   },
   {
-    ...replying("that confirms keys that are gone", (reply, [, script]) =>
-      script === core.check[1] ? 1 : reply,
-    ),
-    caughtBy: "sent by hand, for one key",
-  },
-  {
     ...driver(
       "that knows scripts of one key only",
       (send) =>

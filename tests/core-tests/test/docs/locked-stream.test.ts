@@ -115,8 +115,12 @@ it.each([
 });
 
 it("the recipe for a stream ends with an error if only its release finds that the lock was lost", async () => {
-  const reader = await getReader(() => ReadableStream.from([1]));
-  setup.occupy([0]);
+  // Otherwise the release could be a repeated one, for which missing keys prove nothing.
+  Object.assign(setup.node(0), { atMostOnce: true });
+  const reader = await getReader(() => {
+    setup.occupy([0]);
+    return ReadableStream.from([1]);
+  });
   expect(await reader.read()).toEqual({ value: 1, done: false });
   await expect(setup.run(reader.read())).rejects.toMatchObject({ code: "LEASE_LOST" });
 });

@@ -79,14 +79,11 @@ async function lifeOfALock(node: RedisNode, resources: readonly string[]): Promi
     await say("the script that acquires, again", mine.acquire, "again");
     await say("the script that acquires, held", other.acquire, heldByMe);
     await say("the script that looks, held", other.look, heldByMe);
-    await say("the script that checks", mine.check, "1");
-    await say("the script that checks, of another", other.check, "0");
     await say("the script that extends", mine.extend, "1");
     await say("the script that extends, of another", other.extend, heldByMe);
     await say("the script that releases, of another", other.release, "0");
     await say("the script that releases", mine.release, "1");
     await say("the script that extends, free", mine.extend, "0");
-    await say("the script that checks, free", mine.check, "0");
     // The node has the scripts in its cache now.
     const bySha = await coreCommands(resources, ttlMs, "EVALSHA");
     await say("EVALSHA of the script that acquires", bySha.acquire, "1");

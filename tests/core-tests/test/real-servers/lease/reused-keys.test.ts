@@ -5,7 +5,6 @@ import { ioredis } from "../harness/ioredis.ts";
 import { Testbed } from "../harness/testbed.ts";
 import { upstash } from "../harness/upstash.ts";
 
-const TASKS = 4;
 const CALLS = 100;
 const HOLD_MS = 2;
 const LATENCY_MS = 3;
@@ -20,11 +19,12 @@ interface Call {
 /** Lets several tasks take turns. Returns their calls, in the order in which they got the lock. */
 async function keepBusy(
   redlock: Redlock,
+  tasks: number,
   beforeEnd?: (earlier: readonly Call[]) => unknown,
 ): Promise<Call[]> {
   const calls: Call[] = [];
   const runTask = async () => {
-    for (let count = 0; count < CALLS / TASKS; count++) {
+    for (let count = 0; count < CALLS / tasks; count++) {
       const call: Call = {};
       const work = async ({ token }: Lease) => {
         call.token = token;
@@ -39,7 +39,7 @@ async function keepBusy(
       call.isOver = true;
     }
   };
-  await Promise.all(Array.from({ length: TASKS }, runTask));
+  await Promise.all(Array.from({ length: tasks }, runTask));
   expect(calls).toHaveLength(CALLS);
   return calls;
 }
@@ -61,7 +61,7 @@ for (const harness of [ioredis(60_000), upstash(60_000)]) {
       const redlock = await connect(100);
       const losses: unknown[] = [];
       redlock.on("lost", ({ error }) => losses.push(error));
-      const calls = await keepBusy(redlock);
+      const calls = await keepBusy(redlock, 4);
       expect(calls.filter(({ error }) => error)).toEqual([]);
       expect(losses).toEqual([]);
       expect(new Set(calls.map(({ token }) => token)).size).toBeLessThan(CALLS);
@@ -69,10 +69,10 @@ for (const harness of [ioredis(60_000), upstash(60_000)]) {
     });
 
     it("a task whose key is deleted during a streak throws LEASE_LOST, although it passes the key on", async () => {
-      // The streak outlasts the deletion, also on a busy machine.
+      // All calls queue at once, so the streak outlasts the deletion, also on a busy machine.
       const redlock = await connect(60_000);
       const victim = 5;
-      const calls = await keepBusy(redlock, async (earlier) => {
+      const calls = await keepBusy(redlock, CALLS, async (earlier) => {
         if (earlier.length !== victim) return;
         // Otherwise the check of an earlier task could find the loss, which would end the streak.
         await expect.poll(() => earlier.every(({ isOver }) => isOver)).toBe(true);
