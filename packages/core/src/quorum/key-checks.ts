@@ -57,7 +57,7 @@ export class KeyChecks {
   }
 
   /** Notes that another process may release the keys now. That release cannot wait for a check. */
-  letGo(): void {
+  handOver(): void {
     this.#sendUnsent();
     this.#mayBeReleased = true;
   }

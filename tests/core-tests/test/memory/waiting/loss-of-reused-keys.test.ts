@@ -68,6 +68,21 @@ it("a task whose lock is lost throws although the next one hands the keys over",
   expect(readCodes(await world.run(Promise.allSettled(calls)))).toEqual(["LEASE_LOST", "resolved"]);
 });
 
+it("with keepLostKeys, each task that has reused lost keys throws on nodes without order", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock({ keepLostKeys: true }, ({ name, send }) => ({
+    name,
+    atMostOnce: true,
+    send: (...request) => world.sleep(10).then(() => send(...request)),
+  }));
+  const lose = () => world.servers[0]!.flush();
+  const tasks = [lose, () => world.sleep(1), () => world.sleep(1), () => world.sleep(50)];
+  const outcomes = await world.run(
+    Promise.allSettled(tasks.map((task) => redlock.using("a", task))),
+  );
+  expect(readCodes(outcomes)).toEqual(times(4, () => "LEASE_LOST"));
+});
+
 it("reused keys report no loss if only a minority has lost them", async () => {
   const world = new Deployment(3);
   const redlock = world.redlock();

@@ -205,7 +205,7 @@ describe.each([
     let terms = 0;
     election.run(() => (terms++ === 0 ? node.flush() : new Promise(() => {})));
     await vi.advanceTimersByTimeAsync(60_000);
-    expect(getWarnings()).toHaveLength(1);
+    expect(getWarnings()).toEqual([expect.not.stringContaining('"deposed"')]);
   });
 
   it(`a lost term of ${name} is not printed if onLost is "return"`, async () => {
