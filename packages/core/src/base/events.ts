@@ -75,8 +75,8 @@ export interface RedlockEvents {
   nodeRecovered: { readonly node: string };
   /**
    * Other clients of the `keyPrefix` use other nodes, so both can hold the same lock at the same time. The error lists
-   * their nodes. Emitted at the first acquisition. With `onNodeListMismatch: "refuse"`, later acquisitions emit it
-   * again, at most every 10 seconds.
+   * their nodes. Emitted at the first acquisition. While this client is refused, later acquisitions emit it again, at
+   * most every 10 seconds.
    */
   nodeListMismatch: { readonly error: Error };
   /** A call has to wait. It tries again after `delayMs` at the latest. `tryAcquire` and `tryUsing` never emit it. */

@@ -25,19 +25,45 @@ export function findConflict(
   names: readonly string[],
   lists: readonly StoredList[],
 ): readonly string[] | undefined {
-  return parse(lists).find(
-    (others) => countShared(names, lists, others) <= spareNodes(names) + spareNodes(others),
-  );
+  return parse(lists).find((others) => isInConflict(names, lists, others));
 }
 
-/** Returns the list to store. An earlier one of the same length stays, unless ours identifies more servers. */
-export function chooseList(names: readonly string[], lists: readonly StoredList[]): string {
-  let chosen = [...names].sort();
-  for (const others of parse(lists)) {
-    if (others.length === names.length && countPlaceholders(others) <= countPlaceholders(chosen))
-      chosen = others;
-  }
-  return chosen.join("\n");
+/** How many nodes store a list of this client's servers, in any spelling, whatever the silent nodes may answer. */
+export function countOwnLists(names: readonly string[], lists: readonly StoredList[]): number {
+  const worstCase = names.map((_, at) => lists[at] ?? "");
+  return parse(lists).filter((others) => namesSameServers(names, worstCase, others)).length;
+}
+
+/**
+ * Returns the list to store. An earlier spelling stays, unless ours identifies more servers. A list in conflict is
+ * replaced only if a majority has ours, so that its clients are refused from then on.
+ */
+export function chooseList(
+  names: readonly string[],
+  lists: readonly StoredList[],
+): string | undefined {
+  if (findConflict(names, lists) && countOwnLists(names, lists) < quorumSize(names.length))
+    return undefined;
+  const earlier = parse(lists).filter((others) => namesSameServers(names, lists, others));
+  return (earlier.at(-1) ?? [...names].sort()).join("\n");
+}
+
+/** Whether `others` is a spelling of this client's list that identifies at least as many servers. */
+function namesSameServers(
+  names: readonly string[],
+  lists: readonly StoredList[],
+  others: readonly string[],
+): boolean {
+  const isAsPrecise = countPlaceholders(others) <= countPlaceholders(names);
+  return others.length === names.length && isAsPrecise && !isInConflict(names, lists, others);
+}
+
+function isInConflict(
+  names: readonly string[],
+  lists: readonly StoredList[],
+  others: readonly string[],
+): boolean {
+  return countShared(names, lists, others) <= spareNodes(names) + spareNodes(others);
 }
 
 /** How many of our nodes may be among `others`. */

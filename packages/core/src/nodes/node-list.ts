@@ -3,30 +3,31 @@ import { NODE_LIST_PREFIX } from "../base/key-names.ts";
 import type { Command, RedisNode } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
-import { keepProcessAlive } from "../runtime/clock.ts";
+import { atMost, keepProcessAlive } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
 import { CommandOptions } from "./command-options.ts";
 import type { NodeGroup } from "./node-group.ts";
-import { chooseList, findConflict, type StoredList } from "./node-list-overlap.ts";
+import { chooseList, countOwnLists, findConflict, type StoredList } from "./node-list-overlap.ts";
 import { replyText, sendCommand } from "./run-script.ts";
 
-/** After this time a client that has found a mismatch compares again. */
-const MISMATCH_FOR_MS = 10_000;
+/** After this time a refused client compares again. */
+const REFUSED_FOR_MS = 10_000;
 /** With "refuse": after this time a client compares again if a node has not answered. */
 const INCOMPLETE_FOR_MS = 1_000;
-/** The share of the timeout for which a call waits for the other nodes, once a majority has a list. */
-const STRAGGLER_SHARE = 0.2;
 
 /** Each mismatch is printed once, however many Redlocks this copy of the package creates. */
 const printed = new Set<string>();
 
-/** Compares the nodes of this client with those of earlier clients. Each call compares again until a majority has answered. */
+/** Compares the nodes of this client with those of earlier clients, and refuses locks if both could hold the same one. */
 export class NodeListCheck {
   readonly #nodeGroup: NodeGroup;
   /** The last answer of each node, so that a mismatch stays known while its node is down. */
   readonly #lists: StoredList[] = [];
-  /** Undefined while too few nodes have answered. */
-  #verdict: { readonly mismatch?: Error } | undefined;
+  #refusal: Error | undefined;
+  /** False until enough nodes have answered, and while a refused client compares again. */
+  #isJudged = false;
+  #isReported = false;
+  #hasDelayedGrant = false;
   #comparison: Promise<void> = Promise.resolve();
   /** When to compare again. Not a timer, which in workerd would end with its request. */
   #dueMs = -Infinity;
@@ -40,74 +41,132 @@ export class NodeListCheck {
     return this.#dueMs === Infinity;
   }
 
-  /** Resolves with an error if this client and an earlier one could hold the same lock. */
-  async findMismatch(settings: Settings): Promise<Error | undefined> {
-    const { onNodeListMismatch } = settings;
-    if (onNodeListMismatch === "ignore" || this.isDone) return this.#verdict?.mismatch;
-    const isDue = this.#nodeGroup.clock.monotonicMs() >= this.#dueMs;
-    if (isDue && this.#verdict?.mismatch) this.#verdict = undefined;
-    const mustWait = onNodeListMismatch === "refuse" && !this.#verdict;
-    const needsOwnComparison = mustWait && this.#nodeGroup.platform.isolatesCalls;
-    if (isDue || needsOwnComparison) this.#comparison = this.#compare(settings);
-    if (mustWait) await keepProcessAlive(this.#nodeGroup.clock, this.#comparison);
-    return this.#verdict?.mismatch;
+  /** Why this client gets no locks, as far as it knows. */
+  get refusal(): Error | undefined {
+    return this.#refusal;
+  }
+
+  /** Starts a comparison if one is due. Returns the latest one, which resolves when a call may go on. */
+  compare(settings: Settings): Promise<void> {
+    if (settings.onNodeListMismatch === "ignore") this.#dueMs = Infinity;
+    const isDue = this.#isDue();
+    if (isDue && this.#refusal) {
+      this.#isJudged = false;
+      this.#isReported = false;
+    }
+    const needsOwn = this.#nodeGroup.platform.isolatesCalls && this.#mustWait(settings);
+    if (isDue || needsOwn) this.#comparison = this.#askNodes(settings);
+    return this.#comparison;
+  }
+
+  /** Waits until `refusal` is up to date, for a call that has sent nothing yet. */
+  async compareFirst(settings: Settings): Promise<void> {
+    const comparison = this.compare(settings);
+    if (this.#mustWait(settings)) await keepProcessAlive(this.#nodeGroup.clock, comparison);
+  }
+
+  /**
+   * Waits until `refusal` is up to date, for a call whose keys the nodes have granted. If the lists are unavailable,
+   * only the first calls wait.
+   *
+   * @param sent - What `compare` returned when the call asked for its keys.
+   */
+  async confirmGrant(settings: Settings, sent: Promise<void>): Promise<void> {
+    if (!this.#mustWait(settings)) return;
+    // Nodes that were too slow for that comparison have answered since.
+    const comparison = this.#isDue() ? this.compare(settings) : sent;
+    // Another call with a longer timeout may have started the comparison.
+    await atMost(this.#nodeGroup.clock, settings.ttlMs / 2, comparison);
+    this.#hasDelayedGrant = true;
+  }
+
+  #isDue(): boolean {
+    return this.#nodeGroup.clock.monotonicMs() >= this.#dueMs;
+  }
+
+  #mustWait({ onNodeListMismatch }: Settings): boolean {
+    if (onNodeListMismatch !== "refuse" || this.#isJudged) return false;
+    return this.#refusal !== undefined || !this.#hasDelayedGrant;
   }
 
   /** Resolves when a call may go on. Slow nodes are still compared after that. */
-  #compare(settings: Settings): Promise<void> {
+  #askNodes(settings: Settings): Promise<void> {
     const { nodes, clock } = this.#nodeGroup;
-    const timeoutMs = roundTimeoutMs(nodes, settings);
     const [decided, decide] = createDeferred<void>();
     const answered = new Set<number>();
-    let cancelWait: (() => void) | undefined;
-    const leaveStragglers = (): void => {
-      this.#judge(settings);
-      decide();
-    };
-    this.#dueMs = clock.monotonicMs() + 2 * timeoutMs;
+    this.#dueMs = clock.monotonicMs() + 2 * roundTimeoutMs(nodes, settings);
     const reads = nodes.map(async (node, index) => {
       this.#lists[index] = await this.#read(node, settings);
       answered.add(index);
-      // Nodes without a list prove nothing: the slow one may be the only one that other clients use.
-      const known = [...answered].filter((at) => this.#lists[at] !== "");
-      if (known.length < quorumSize(nodes.length)) return;
-      cancelWait ??= clock.after(timeoutMs * STRAGGLER_SHARE, leaveStragglers, true);
+      // Otherwise a slow node may be the only one that other clients use.
+      if (!this.#isAccepted(0)) return;
+      this.#judge(settings);
+      decide();
     });
     Promise.allSettled(reads).then(() => {
-      cancelWait?.();
       this.#judge(settings);
-      if (!this.#verdict?.mismatch) this.#store(answered, settings);
+      this.#store(answered, settings);
       this.#dueMs = clock.monotonicMs() + this.#validityMs(settings);
       decide();
     });
     return decided;
   }
 
-  /** How many nodes have answered so far. */
-  get #answers(): number {
-    return Object.keys(this.#lists).length;
+  get #names(): string[] {
+    return this.#nodeGroup.nodes.map(({ serverName, name }) => serverName ?? name);
+  }
+
+  /** How many nodes have never answered. */
+  get #silentNodes(): number {
+    return this.#nodeGroup.nodes.length - Object.keys(this.#lists).length;
+  }
+
+  /**
+   * Whether a majority stores this client's list, or denies the key. Then the other nodes cannot refuse this client, or
+   * one stray client could stop a whole deployment.
+   *
+   * @param excusedNodes - How many more nodes count as if they had that list.
+   */
+  #isAccepted(excusedNodes: number): boolean {
+    const names = this.#names;
+    const denials = this.#lists.filter((list) => list === undefined).length;
+    return countOwnLists(names, this.#lists) + denials + excusedNodes >= quorumSize(names.length);
   }
 
   #validityMs({ onNodeListMismatch }: Settings): number {
-    if (!this.#verdict) return 0;
-    if (onNodeListMismatch !== "refuse") return Infinity;
-    if (this.#verdict.mismatch) return MISMATCH_FOR_MS;
-    return this.#answers < this.#nodeGroup.nodes.length ? INCOMPLETE_FOR_MS : Infinity;
+    if (this.#refusal) return REFUSED_FOR_MS;
+    if (!this.#isJudged) return this.#hasDelayedGrant ? INCOMPLETE_FOR_MS : 0;
+    return onNodeListMismatch === "refuse" && this.#silentNodes > 0 ? INCOMPLETE_FOR_MS : Infinity;
   }
 
-  #judge({ keyPrefix }: Settings): void {
-    const { nodes, events } = this.#nodeGroup;
-    const others = findConflict(nodes.map(listedName), this.#lists);
-    if (!others && this.#answers >= quorumSize(nodes.length)) this.#verdict = {};
-    if (!others || this.#verdict?.mismatch) return;
+  #judge(settings: Settings): void {
+    const { length } = this.#nodeGroup.nodes;
+    const others = findConflict(this.#names, this.#lists);
+    const error = others && this.#createError(others, settings);
+    const refuses =
+      settings.onNodeListMismatch === "refuse" && !this.#isAccepted(this.#silentNodes);
+    this.#refusal = refuses ? error : undefined;
+    this.#isJudged =
+      this.#refusal !== undefined || length - this.#silentNodes >= quorumSize(length);
+    if (error && this.#isJudged) this.#report(error);
+  }
+
+  #createError(others: readonly string[], { keyPrefix }: Settings): Error {
     const servers = others.join(", ");
-    const key = (nodes[0]?.keyPrefix ?? "") + NODE_LIST_PREFIX + keyPrefix;
-    const message = `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so it can get a lock that they hold. Give all clients the same list. Then end this warning with the Redis command DEL "${key}" on ${servers}`;
-    const error = new Error(message);
-    this.#verdict = { mismatch: error };
-    if (!events.isHeard("nodeListMismatch") && !printed.has(message)) {
-      printed.add(message);
-      console.warn(`[redlatch] ${message}`);
+    const key = (this.#nodeGroup.nodes[0]?.keyPrefix ?? "") + NODE_LIST_PREFIX + keyPrefix;
+    return new Error(
+      `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have ended, run the Redis command DEL "${key}" on ${servers}`,
+    );
+  }
+
+  #report(error: Error): void {
+    if (this.#isReported) return;
+    this.#isReported = true;
+    const { events } = this.#nodeGroup;
+    // A refusal reaches the program as an error.
+    if (!this.#refusal && !events.isHeard("nodeListMismatch") && !printed.has(error.message)) {
+      printed.add(error.message);
+      console.warn(`[redlatch] ${error.message}`);
     }
     events.emit("nodeListMismatch", { error });
   }
@@ -123,13 +182,12 @@ export class NodeListCheck {
   }
 
   #store(answered: ReadonlySet<number>, settings: Settings): void {
-    const { nodes } = this.#nodeGroup;
-    const list = chooseList(nodes.map(listedName), this.#lists);
-    nodes.forEach((node, index) => {
-      if (answered.has(index) && (this.#lists[index] ?? list) !== list)
-        this.#send(node, ["SET", NODE_LIST_PREFIX + settings.keyPrefix, list], settings).catch(
-          () => {},
-        );
+    const list = chooseList(this.#names, this.#lists);
+    if (list === undefined) return;
+    const command: Command = ["SET", NODE_LIST_PREFIX + settings.keyPrefix, list];
+    this.#nodeGroup.nodes.forEach((node, index) => {
+      if (!answered.has(index) || (this.#lists[index] ?? list) === list) return;
+      this.#send(node, command, settings).catch(() => {});
     });
   }
 
@@ -149,5 +207,3 @@ export class NodeListCheck {
     });
   }
 }
-
-const listedName = ({ serverName, name }: RedisNode): string => serverName ?? name;

@@ -6,6 +6,9 @@ import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 const KEY = "node-list:lock:";
 const denied: Fault = () => Promise.reject(new Error("NOPERM No permissions to access a key"));
 
+const MISMATCH = { message: expect.stringContaining("other clients use") };
+const ignoreRefusal = (error: unknown) => expect(error).toMatchObject(MISMATCH);
+
 /** A client of some of the nodes, which are numbered from 1. */
 function createClient(
   setup: TestSetup,
@@ -21,10 +24,10 @@ function createClient(
   return { redlock, mismatches: heard(redlock, "nodeListMismatch") };
 }
 
-/** Acquires and releases a lock with each client, and returns what they were told. */
+/** Asks for a lock with each client, and returns of how many mismatches they were told. */
 async function useEach(setup: TestSetup, clients: readonly ReturnType<typeof createClient>[]) {
   for (const { redlock } of clients) {
-    await setup.run(redlock.using("a", () => {}));
+    await setup.run(redlock.using("a", () => {}).catch(ignoreRefusal));
     await setup.clock.settle();
   }
   return clients.map(({ mismatches }) => mismatches.length);
@@ -36,20 +39,24 @@ it("a client is told of others whose nodes do not exclude it, at its first lock"
   const second = createClient(setup, [3, 4, 5]);
   expect(await useEach(setup, [first, second, second, first])).toEqual([0, 1, 1, 0]);
   expect(second.mismatches[0]?.error.message).toBe(
-    `other clients use node-1, node-2, node-3, or did so earlier. This client has a different list of Redis servers, so it can get a lock that they hold. Give all clients the same list. Then end this warning with the Redis command DEL "${KEY}" on node-1, node-2, node-3`,
+    `other clients use node-1, node-2, node-3, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have ended, run the Redis command DEL "${KEY}" on node-1, node-2, node-3`,
   );
   // Each further client is told, too.
   expect(await useEach(setup, [createClient(setup, [5, 4, 3])])).toEqual([1]);
 });
 
-it("a mismatch is printed once if nobody listens, also with a Redlock for each request", async () => {
+it("with warn, a mismatch is printed once if nobody listens, also with a Redlock for each request", async () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   const setup = createSetup(5);
   // With the usual prefix, an earlier file in this worker may have printed the same text.
   const keyPrefix = "printed:";
   await useEach(setup, [createClient(setup, [1, 2, 3], { keyPrefix })]);
   for (let request = 0; request < 3; request++) {
-    const redlock = new Redlock(setup.nodes.slice(2), { clock: setup.clock, keyPrefix });
+    const redlock = new Redlock(setup.nodes.slice(2), {
+      clock: setup.clock,
+      keyPrefix,
+      onNodeListMismatch: "warn",
+    });
     await setup.run(redlock.using("a", () => {}));
   }
   await setup.clock.settle();
@@ -155,26 +162,29 @@ it("the lists cost one command for each node and client, which is sent after tha
 });
 
 it.each([
-  ["hangs", lost],
-  ["denies the key", denied],
-])("a node that %s is not compared, and locks take no longer", async (_, fault) => {
-  const setup = createSetup(5);
-  await useEach(setup, [createClient(setup, [1, 2, 3])]);
-  let questions = 0;
-  for (const node of setup.nodes) {
-    node.listFault = (...sent) => {
-      questions++;
-      return fault(...sent);
-    };
-  }
-  const client = createClient(setup, [3, 4, 5]);
-  const startMs = setup.clock.now;
-  await setup.run(client.redlock.using("a", () => {}));
-  expect(setup.clock.now).toBe(startMs);
-  await setup.clock.advance(1_000);
-  expect(client.mismatches).toEqual([]);
-  expect(questions).toBe(3);
-});
+  ["hangs", "warn", lost],
+  ["denies the key", "refuse", denied],
+] as const)(
+  "a node that %s is not compared, and with %s locks take no longer",
+  async (_, onNodeListMismatch, fault) => {
+    const setup = createSetup(5);
+    await useEach(setup, [createClient(setup, [1, 2, 3])]);
+    let questions = 0;
+    for (const node of setup.nodes) {
+      node.listFault = (...sent) => {
+        questions++;
+        return fault(...sent);
+      };
+    }
+    const client = createClient(setup, [3, 4, 5], { onNodeListMismatch });
+    const startMs = setup.clock.now;
+    await setup.run(client.redlock.using("a", () => {}));
+    expect(setup.clock.now).toBe(startMs);
+    await setup.clock.advance(1_000);
+    expect(client.mismatches).toEqual([]);
+    expect(questions).toBe(3);
+  },
+);
 
 const failing =
   (message: string): Fault =>
@@ -190,7 +200,7 @@ it.each([
 ])("a client that refuses other lists compares again after the error %s", async (message) => {
   const setup = createSetup(3);
   await useEach(setup, [createClient(setup, [1])]);
-  const client = createClient(setup, [1, 2, 3], { onNodeListMismatch: "refuse" });
+  const client = createClient(setup, [1, 2, 3]);
   setup.node(0).listFault = failing(message);
   expect(await useEach(setup, [client])).toEqual([0]);
   setup.node(0).listFault = undefined;
@@ -206,7 +216,7 @@ it.each([
   const setup = createSetup(1);
   const listFault = vi.fn(failing(message));
   setup.node(0).listFault = listFault;
-  const client = createClient(setup, [1], { onNodeListMismatch: "refuse" });
+  const client = createClient(setup, [1]);
   await useEach(setup, [client]);
   await setup.clock.advance(60_000);
   await useEach(setup, [client]);
@@ -227,7 +237,7 @@ it("servers that start later than a client are compared then", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
   const client = createClient(setup, [3, 4, 5]);
-  const down: Fault = () => Promise.reject(new Error("connect ECONNREFUSED"));
+  const down: Fault = () => Promise.reject(new Error("connect ECONNQUICKD"));
   for (const node of setup.nodes) Object.assign(node, { fault: down, listFault: down });
   await setup.failure(client.redlock.acquire("a", { waitMs: 0 }));
   for (const node of setup.nodes) Object.assign(node, { fault: undefined, listFault: undefined });
@@ -235,12 +245,14 @@ it("servers that start later than a client are compared then", async () => {
   expect(await useEach(setup, [client])).toEqual([1]);
 });
 
-it("a client that refuses other lists gets no lock at all, and sets no keys", async () => {
+it("a client that refuses other lists gets no lock at all, and sets no keys once it knows", async () => {
   const setup = createSetup(5);
-  const options = { onNodeListMismatch: "refuse" } as const;
-  const first = createClient(setup, [1, 2, 3], options);
-  const second = createClient(setup, [3, 4, 5], options);
+  const first = createClient(setup, [1, 2, 3]);
+  const second = createClient(setup, [3, 4, 5]);
   await useEach(setup, [first]);
+  expect(await setup.failure(second.redlock.acquire("a"))).toMatchObject(MISMATCH);
+  await setup.clock.settle();
+  expect(setup.values("lock:a")).toEqual(Array(5).fill(null));
   const sent = setup.sent().length;
   for (const resource of ["a", "b"]) {
     expect(await setup.failure(second.redlock.acquire(resource))).toMatchObject({
@@ -259,7 +271,7 @@ it("a client that refuses other lists gets no lock at all, and sets no keys", as
 it("a client that refuses other lists gets locks again when their key was deleted", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
-  const { redlock, mismatches } = createClient(setup, [3, 4, 5], { onNodeListMismatch: "refuse" });
+  const { redlock, mismatches } = createClient(setup, [3, 4, 5]);
   for (let call = 0; call < 2; call++) await setup.failure(redlock.acquire("a"));
   expect(mismatches).toHaveLength(1);
   setup.node(2).memory.execute(["DEL", KEY]);
@@ -270,7 +282,7 @@ it("a client that refuses other lists gets locks again when their key was delete
 it("a candidate that refuses other lists asks once in each retry period", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
-  const { redlock } = createClient(setup, [3, 4, 5], { onNodeListMismatch: "refuse" });
+  const { redlock } = createClient(setup, [3, 4, 5]);
   const times = { leaseMs: 1_500, renewDeadlineMs: 1_000, retryPeriodMs: 200 };
   const election = new Election(redlock, "a", times);
   const shutdown = new AbortController();
@@ -291,7 +303,6 @@ it("a client that refuses other lists waits for one timeout if a node hangs, and
   const setup = createSetup(3);
   setup.node(2).listFault = lost;
   const { redlock } = createClient(setup, [1, 2, 3], {
-    onNodeListMismatch: "refuse",
     nodeTimeoutMs: 100,
   });
   for (const expectedMs of [100, 100]) {
@@ -308,31 +319,39 @@ it("a client that ignores other lists sends nothing about them", async () => {
   expect(setup.values(KEY).slice(3)).toEqual([null, null]);
 });
 
-const REFUSE = { onNodeListMismatch: "refuse", nodeTimeoutMs: 100 } as const;
-const MISMATCH = { message: expect.stringContaining("other clients use") };
+const QUICK = { nodeTimeoutMs: 100 };
 
-it("a hung minority costs a fifth of the timeout once a majority has the list", async () => {
+it("a hung minority costs no time once a majority has the list", async () => {
   const setup = createSetup(3);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
   setup.node(2).listFault = lost;
-  await setup.run(createClient(setup, [1, 2, 3], REFUSE).redlock.using("a", () => {}));
-  expect(setup.clock.now).toBe(20);
+  await setup.run(createClient(setup, [1, 2, 3], QUICK).redlock.using("a", () => {}));
+  expect(setup.clock.now).toBe(0);
 });
 
-it("a node that hung is compared when it is back, and its list is remembered when it hangs again", async () => {
+it("a node that hung is compared when it is back", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
-  const client = createClient(setup, [3, 4, 5], REFUSE);
+  const client = createClient(setup, [3, 4, 5], QUICK);
   setup.node(2).listFault = lost;
   expect(await useEach(setup, [client])).toEqual([0]);
   setup.node(2).listFault = undefined;
   await setup.clock.advance(1_000);
-  await setup.run(client.redlock.tryAcquire("b", { autoExtend: false }).catch(() => {}));
-  await setup.clock.settle();
-  expect(await setup.failure(client.redlock.acquire("a"))).toMatchObject(MISMATCH);
+  expect(await useEach(setup, [client])).toEqual([1]);
+  // Meanwhile a majority has stored its list.
+  await setup.run(client.redlock.using("a", () => {}));
+});
+
+it("a refused client remembers the list of a node that hangs", async () => {
+  const setup = createSetup(5);
+  await useEach(setup, [createClient(setup, [1, 2, 3])]);
+  const client = createClient(setup, [3, 4, 5], QUICK);
+  expect(await useEach(setup, [client])).toEqual([1]);
   setup.node(2).listFault = lost;
   await setup.clock.advance(10_000);
+  const sent = setup.sent().length;
   expect(await setup.failure(client.redlock.acquire("a"))).toMatchObject(MISMATCH);
+  expect(setup.sent()).toHaveLength(sent);
 });
 
 it("the comparison waits longer for a connection that is being opened", async () => {
@@ -346,7 +365,7 @@ it("the comparison waits longer for a connection that is being opened", async ()
     send: (...sent) => opened.then(() => send(...sent)),
   };
   const redlock = new Redlock([opening, ...setup.nodes.slice(3)], {
-    ...REFUSE,
+    ...QUICK,
     clock: setup.clock,
   });
   expect(await setup.failure(redlock.acquire("a"))).toMatchObject(MISMATCH);
@@ -356,13 +375,14 @@ it("in workerd a call does not wait for the comparison of another call", async (
   vi.stubGlobal("WebSocketPair", class {});
   onTestFinished(() => void vi.unstubAllGlobals());
   const setup = createSetup(1);
-  const { redlock } = createClient(setup, [1], REFUSE);
+  const { redlock } = createClient(setup, [1], QUICK);
   setup.node(0).listFault = lost;
   setup.watch(redlock.using("a", () => {}));
   await setup.clock.advance(1);
   setup.node(0).listFault = undefined;
   await setup.run(redlock.using("b", () => {}));
   expect(setup.clock.now).toBe(1);
+  await setup.clock.advance(1_000);
 });
 
 /** What the release added-semaphores stores for any three pools or sentinels of node-redis. */
