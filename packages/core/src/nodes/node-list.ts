@@ -12,8 +12,10 @@ import { replyText, sendCommand } from "./run-script.ts";
 
 /** After this time a refused client compares again. */
 const REFUSED_FOR_MS = 10_000;
-/** With "refuse": after this time a client compares again if a node has not answered. */
+/** After this time a client compares again whose nodes grant locks, but do not show their lists. */
 const INCOMPLETE_FOR_MS = 1_000;
+/** How often a call in a Cloudflare Worker looks whether the comparison is over. */
+const WORKER_POLL_MS = 1;
 
 /** Each mismatch is printed once, however many Redlocks this copy of the package creates. */
 const printed = new Set<string>();
@@ -28,7 +30,8 @@ export class NodeListCheck {
   #isJudged = false;
   #isReported = false;
   #hasDelayedGrant = false;
-  #comparison: Promise<void> = Promise.resolve();
+  /** The running comparison, until calls may go on. */
+  #comparison: Promise<void> | undefined;
   /** When to compare again. Not a timer, which in workerd would end with its request. */
   #dueMs = -Infinity;
 
@@ -46,42 +49,45 @@ export class NodeListCheck {
     return this.#refusal;
   }
 
-  /** Starts a comparison if one is due. Returns the latest one, which resolves when a call may go on. */
-  compare(settings: Settings): Promise<void> {
+  /** Starts a comparison if one is due. */
+  compare(settings: Settings): void {
     if (settings.onNodeListMismatch === "ignore") this.#dueMs = Infinity;
-    const isDue = this.#isDue();
-    if (isDue && this.#refusal) {
+    if (this.#nodeGroup.clock.monotonicMs() < this.#dueMs) return;
+    if (this.#refusal) {
       this.#isJudged = false;
       this.#isReported = false;
     }
-    const needsOwn = this.#nodeGroup.platform.isolatesCalls && this.#mustWait(settings);
-    if (isDue || needsOwn) this.#comparison = this.#askNodes(settings);
-    return this.#comparison;
+    this.#askNodes(settings);
   }
 
   /** Waits until `refusal` is up to date, for a call that has sent nothing yet. */
   async compareFirst(settings: Settings): Promise<void> {
-    const comparison = this.compare(settings);
-    if (this.#mustWait(settings)) await keepProcessAlive(this.#nodeGroup.clock, comparison);
+    this.compare(settings);
+    if (this.#mustWait(settings))
+      await keepProcessAlive(this.#nodeGroup.clock, this.#untilCompared(settings));
   }
 
   /**
    * Waits until `refusal` is up to date, for a call whose keys the nodes have granted. If the lists are unavailable,
    * only the first calls wait.
-   *
-   * @param sent - What `compare` returned when the call asked for its keys.
    */
-  async confirmGrant(settings: Settings, sent: Promise<void>): Promise<void> {
+  async confirmGrant(settings: Settings): Promise<void> {
     if (!this.#mustWait(settings)) return;
-    // Nodes that were too slow for that comparison have answered since.
-    const comparison = this.#isDue() ? this.compare(settings) : sent;
+    // Nodes that were too slow for the last comparison have answered since.
+    this.compare(settings);
     // Another call with a longer timeout may have started the comparison.
-    await atMost(this.#nodeGroup.clock, settings.ttlMs / 2, comparison);
+    await atMost(this.#nodeGroup.clock, settings.ttlMs / 2, this.#untilCompared(settings));
     this.#hasDelayedGrant = true;
   }
 
-  #isDue(): boolean {
-    return this.#nodeGroup.clock.monotonicMs() >= this.#dueMs;
+  async #untilCompared(settings: Settings): Promise<void> {
+    const { clock, platform } = this.#nodeGroup;
+    if (!platform.isolatesCalls) return this.#comparison;
+    // The comparison may belong to another request, and end with it. One for each call would use up the connections.
+    while (this.#comparison) {
+      this.compare(settings);
+      await new Promise<void>((resolve) => clock.after(WORKER_POLL_MS, resolve));
+    }
   }
 
   #mustWait({ onNodeListMismatch }: Settings): boolean {
@@ -89,27 +95,29 @@ export class NodeListCheck {
     return this.#refusal !== undefined || !this.#hasDelayedGrant;
   }
 
-  /** Resolves when a call may go on. Slow nodes are still compared after that. */
-  #askNodes(settings: Settings): Promise<void> {
+  /** Lets the calls go on as soon as no answer could refuse them. Slow nodes are still compared after that. */
+  #askNodes(settings: Settings): void {
     const { nodes, clock } = this.#nodeGroup;
-    const [decided, decide] = createDeferred<void>();
+    const [comparison, resolve] = createDeferred<void>();
+    const decide = (): void => {
+      this.#judge(settings);
+      if (this.#comparison === comparison) this.#comparison = undefined;
+      resolve();
+    };
+    this.#comparison = comparison;
     const answered = new Set<number>();
     this.#dueMs = clock.monotonicMs() + 2 * roundTimeoutMs(nodes, settings);
     const reads = nodes.map(async (node, index) => {
       this.#lists[index] = await this.#read(node, settings);
       answered.add(index);
       // Otherwise a slow node may be the only one that other clients use.
-      if (!this.#isAccepted(0)) return;
-      this.#judge(settings);
-      decide();
+      if (this.#isAccepted(0)) decide();
     });
     Promise.allSettled(reads).then(() => {
-      this.#judge(settings);
-      this.#store(answered, settings);
-      this.#dueMs = clock.monotonicMs() + this.#validityMs(settings);
       decide();
+      this.#store(answered, settings);
+      this.#dueMs = clock.monotonicMs() + this.#validityMs();
     });
-    return decided;
   }
 
   get #names(): string[] {
@@ -133,10 +141,11 @@ export class NodeListCheck {
     return countOwnLists(names, this.#lists) + denials + excusedNodes >= quorumSize(names.length);
   }
 
-  #validityMs({ onNodeListMismatch }: Settings): number {
+  #validityMs(): number {
     if (this.#refusal) return REFUSED_FOR_MS;
-    if (!this.#isJudged) return this.#hasDelayedGrant ? INCOMPLETE_FOR_MS : 0;
-    return onNodeListMismatch === "refuse" && this.#silentNodes > 0 ? INCOMPLETE_FOR_MS : Infinity;
+    // A majority stores this client's list now, so a silent node could no longer refuse it.
+    if (this.#isJudged) return Infinity;
+    return this.#hasDelayedGrant ? INCOMPLETE_FOR_MS : 0;
   }
 
   #judge(settings: Settings): void {

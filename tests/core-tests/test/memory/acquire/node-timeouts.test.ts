@@ -1,6 +1,7 @@
 import { once, type RedisNode, type Redlock, type RedlockOptions } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { createLock, Deployment, KINDS } from "../deployment.ts";
+import { storeNodeList } from "../stored-node-list.ts";
 
 const connecting = (node: RedisNode): RedisNode => ({ ...node, notReady: "connecting" });
 
@@ -107,6 +108,7 @@ it("with nodeTimeoutMs: Infinity, an attempt ends after the TTL", async () => {
 
 it("with nodeTimeoutMs: Infinity, a hung minority delays close by a second at most", async () => {
   const world = new Deployment(3);
+  storeNodeList(world.servers);
   world.servers[0]!.hang();
   const redlock = world.redlock({ ...ENDLESS, ttlMs: 2 ** 32 });
   await world.run(redlock.using("a", (lease) => lease.extend()));

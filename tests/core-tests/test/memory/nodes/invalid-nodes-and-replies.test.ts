@@ -2,6 +2,7 @@ import { runInNewContext } from "node:vm";
 import { defineNode, type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { only } from "../recording-node.ts";
+import { storeNodeList } from "../stored-node-list.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 const BROKEN: readonly (readonly [what: string, send: () => unknown, cause: RegExp])[] = [
@@ -49,6 +50,10 @@ function redlockWith(
 ) {
   const nodes: RedisNode[] = setup.nodes.map((node, index) =>
     index < broken ? defineNode(`broken-${index}`, send as RedisNode["send"]) : node,
+  );
+  storeNodeList(
+    setup.nodes.map(({ memory }) => memory),
+    nodes.map(({ name }) => name),
   );
   return new Redlock(nodes, { clock: setup.clock, ...options });
 }

@@ -1,4 +1,4 @@
-import { Election, type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
+import { type Clock, Election, type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { type Fault, lost, refused } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
@@ -199,8 +199,8 @@ it.each([
   "EPIPE broken pipe",
 ])("a client that refuses other lists compares again after the error %s", async (message) => {
   const setup = createSetup(3);
-  await useEach(setup, [createClient(setup, [1])]);
-  const client = createClient(setup, [1, 2, 3]);
+  await useEach(setup, [createClient(setup, [1, 2, 3])]);
+  const client = createClient(setup, [1]);
   setup.node(0).listFault = failing(message);
   expect(await useEach(setup, [client])).toEqual([0]);
   setup.node(0).listFault = undefined;
@@ -329,17 +329,16 @@ it("a hung minority costs no time once a majority has the list", async () => {
   expect(setup.clock.now).toBe(0);
 });
 
-it("a node that hung is compared when it is back", async () => {
+it("a node that hung is compared by the next client, which a majority then accepts", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
   const client = createClient(setup, [3, 4, 5], QUICK);
   setup.node(2).listFault = lost;
   expect(await useEach(setup, [client])).toEqual([0]);
   setup.node(2).listFault = undefined;
-  await setup.clock.advance(1_000);
-  expect(await useEach(setup, [client])).toEqual([1]);
-  // Meanwhile a majority has stored its list.
-  await setup.run(client.redlock.using("a", () => {}));
+  const next = createClient(setup, [3, 4, 5]);
+  expect(await useEach(setup, [next])).toEqual([1]);
+  await setup.run(next.redlock.using("a", () => {}));
 });
 
 it("a refused client remembers the list of a node that hangs", async () => {
@@ -371,17 +370,25 @@ it("the comparison waits longer for a connection that is being opened", async ()
   expect(await setup.failure(redlock.acquire("a"))).toMatchObject(MISMATCH);
 });
 
-it("in workerd a call does not wait for the comparison of another call", async () => {
+it("in workerd a call compares again if the comparison of another call has ended with its request", async () => {
   vi.stubGlobal("WebSocketPair", class {});
   onTestFinished(() => void vi.unstubAllGlobals());
   const setup = createSetup(1);
-  const { redlock } = createClient(setup, [1], QUICK);
+  let hasEnded = true;
+  // No timer of an ended request runs.
+  const clock: Clock = {
+    monotonicMs: () => setup.clock.monotonicMs(),
+    wallMs: () => setup.clock.wallMs(),
+    after: (...timer) => (hasEnded ? () => {} : setup.clock.after(...timer)),
+  };
+  const { redlock } = createClient(setup, [1], { ...QUICK, clock });
   setup.node(0).listFault = lost;
-  setup.watch(redlock.using("a", () => {}));
+  redlock.acquire("a", { ttlMs: 500 });
   await setup.clock.advance(1);
+  hasEnded = false;
   setup.node(0).listFault = undefined;
   await setup.run(redlock.using("b", () => {}));
-  expect(setup.clock.now).toBe(1);
+  expect(setup.clock.now).toBeLessThan(250);
   await setup.clock.advance(1_000);
 });
 

@@ -235,6 +235,14 @@ describe.each([3, 5])("with a hung minority of %i databases", (count) => {
     expect(worker.openConnections).toBe(0);
   });
 
+  it("a Worker has connections for ten overlapping locks while it waits for the lists of new databases", async () => {
+    const worker = createWorker();
+    for (const { memory } of worker.databases) memory.flush();
+    const redlock = worker.redlock({ waitMs: 0 });
+    await overlap(worker, 10, (job) => redlock.using(`job-${job}`, () => worker.sleep(300)));
+    expect(worker.clock.now).toBeLessThan(2_300);
+  });
+
   it("a Worker has connections to undo twenty attempts in a row", async () => {
     const worker = createWorker();
     const redlock = worker.redlock();

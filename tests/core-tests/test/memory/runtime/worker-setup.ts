@@ -3,6 +3,7 @@ import { type MemoryNode, memoryNode, type VirtualClock, virtualClock } from "@r
 import { upstashNode } from "@redlatch/upstash";
 import { Redis } from "@upstash/redis";
 import { onTestFinished, vi } from "vitest";
+import { storeNodeList } from "../stored-node-list.ts";
 
 /** Cloudflare lets this many requests wait for an answer, and queues the others. */
 const CONNECTIONS = 6;
@@ -35,6 +36,10 @@ export class WorkerSetup {
       roundTripMs,
       state: "up",
     }));
+    storeNodeList(
+      this.databases.map(({ memory }) => memory),
+      roundTripsMs.map((_, index) => `db-${index}.test`),
+    );
     vi.stubGlobal("WebSocketPair", class {});
     vi.stubGlobal("fetch", (url: string, init: RequestInit) => this.#fetch(url, init));
     onTestFinished(() => void vi.unstubAllGlobals());

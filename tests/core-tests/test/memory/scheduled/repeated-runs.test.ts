@@ -62,8 +62,9 @@ it("a retry of a call that could not reach Redis causes no warning", async () =>
   const node = memoryNode();
   const { redlock, start } = createMachine(node);
   redlock.on("nodeFailed", () => {});
-  vi.spyOn(node, "send").mockRejectedValueOnce(new Error("connection lost"));
+  const send = vi.spyOn(node, "send").mockRejectedValue(new Error("connection lost"));
   await expect(start("cleanup", "1", { outageWaitMs: 0 })).rejects.toThrow("no quorum");
+  send.mockRestore();
   expect(await start("cleanup", "1")).toBe(true);
   expect(warn).not.toHaveBeenCalled();
 });

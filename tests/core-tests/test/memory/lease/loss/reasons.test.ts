@@ -159,7 +159,7 @@ describe.each(Object.entries(HOLDERS))("%s", (name, hold) => {
     node.fault = () => new Promise(() => {});
     await clock.advance(4_000);
     expect(reason()).toMatchObject({
-      message: expect.stringContaining("0 of 1 nodes answered"),
+      message: expect.stringMatching(/no quorum for .*no answer/),
       cause: { code: "QUORUM_UNREACHABLE" },
     });
   });
