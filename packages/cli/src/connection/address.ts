@@ -1,6 +1,6 @@
 import { UsageError } from "../errors/usage-error.ts";
 
-interface Endpoint {
+export interface Endpoint {
   readonly host: string;
   readonly port: number;
 }

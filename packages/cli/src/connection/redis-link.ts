@@ -1,4 +1,3 @@
-import { isIP } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { RedisNode } from "@redlatch/core";
 import {
@@ -10,10 +9,11 @@ import {
 } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { Cluster, Redis, type RedisOptions } from "ioredis";
-import type { Address } from "./address.ts";
+import type { Address, Endpoint } from "./address.ts";
 import { NoAddressError } from "./cluster-mistakes.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
 import { probe } from "./probe.ts";
+import { chooseServerName } from "./server-name.ts";
 
 const retryDelayMs = (attempts: number): number => Math.min(attempts * 100, 1_000);
 
@@ -171,8 +171,11 @@ export class RedisLink implements Link {
     // A reply can still arrive after close(), and nobody would close this Cluster.
     if (this.#isClosed) throw markNotSent(new Error("the connection is closed"));
     const { host, port, seeds } = this.address;
-    this.#cluster = new Cluster([{ host, port }, ...seeds], {
+    const startupNodes = [{ host, port }, ...seeds].map((endpoint) => this.#withTls(endpoint));
+    this.#cluster = new Cluster(startupNodes, {
       redisOptions: this.#clientOptions(),
+      // This is the only way to give options to a server that ioredis discovers. It changes no address.
+      natMap: (key) => this.#withTls(splitEndpoint(key)),
       enableReadyCheck: false,
       clusterRetryStrategy: retryDelayMs,
       slotsRefreshTimeout: FIRST_CONTACT_MS,
@@ -195,10 +198,16 @@ export class RedisLink implements Link {
     return { ...CLIENT_OPTIONS, ...(this.address.options as Options), ...(tls && { tls }) };
   }
 
-  #tlsOptions(): ConnectionOptions | undefined {
-    const { host, usesTls } = this.address;
-    if (!usesTls && !this.#tls) return undefined;
-    return { ...(!isIP(host) && { servername: host }), ...this.#tls };
+  #withTls(endpoint: Endpoint): Endpoint {
+    const tls = this.#tlsOptions(endpoint.host);
+    return { ...endpoint, ...(tls && { tls }) };
+  }
+
+  #tlsOptions(host = this.address.host): ConnectionOptions | undefined {
+    if (!this.address.usesTls && !this.#tls) return undefined;
+    // The name of --sni is for all servers, as in redis-cli.
+    if (this.#tls?.servername) return this.#tls;
+    return { ...chooseServerName(host, this.address.host), ...this.#tls };
   }
 
   #locate(): Options {
@@ -214,6 +223,12 @@ export class RedisLink implements Link {
       ...(tls && { tls, sentinelTLS: tls, enableTLSForSentinelMode: true }),
     };
   }
+}
+
+/** Reads the `host:port` of ioredis, which has no brackets around an IPv6 address. */
+function splitEndpoint(text: string): Endpoint {
+  const colon = text.lastIndexOf(":");
+  return { host: text.slice(0, colon), port: Number(text.slice(colon + 1)) };
 }
 
 type Options = Omit<RedisOptions, "replyMapping">;
