@@ -1,5 +1,5 @@
 import { isRedlockError } from "@redlatch/core";
-import { isForbidden } from "@redlatch/core/internal";
+import { isForbidden, isSelectRefused } from "@redlatch/core/internal";
 import { type Feature, listPermissions } from "../connection/acl.ts";
 import type { Connection } from "../connection/connect.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
@@ -22,6 +22,7 @@ const KIND_NAMES: Readonly<Record<LockKind, string>> = {
 export function explainDenial(error: unknown, kind: LockKind, connection: Connection): unknown {
   const denial = findDenial(error, connection.nodes.length);
   if (!denial) return error;
+  if (isSelectRefused(denial.cause)) return explainDatabase(denial);
   const { settings } = connection;
   const permissions = listPermissions(kind, settings);
   const guard = settings.restartGuard
@@ -35,24 +36,38 @@ export function explainDenial(error: unknown, kind: LockKind, connection: Connec
   return new ExitError(denial.exitCode, sentences.join(". "));
 }
 
+/** The core blames the feature that it has asked for, but no lock at all is possible. */
+function explainDatabase({ reason, cause }: Denial): ExitError {
+  const fact = `the servers deny the database (${reason.replace(/^.+? is not supported on /, "")})`;
+  // Without a database in the address, only the server's own words say what is wrong.
+  const advice = cause.cause
+    ? ""
+    : ". Name the database of your application in the address, and allow it in the user's ACL";
+  return new ExitError(EXIT_CODES.noQuorum, fact + advice);
+}
+
 interface Denial {
   /** One of the servers, and what it has answered. */
   readonly reason: string;
+  readonly cause: Error;
   readonly exitCode: number;
 }
 
 function findDenial(error: unknown, servers: number): Denial | undefined {
   // The core throws this for a feature that too many servers deny.
   if (error instanceof TypeError && error.cause instanceof Error && isForbidden(error.cause))
-    return { reason: error.message, exitCode: 1 };
+    return { reason: error.message, cause: error.cause, exitCode: 1 };
   if (!isRedlockError(error, "QUORUM_UNREACHABLE")) return undefined;
-  const reasons = error.votes.flatMap((vote) =>
+  const denials = error.votes.flatMap((vote) =>
     vote.outcome === "failed" && isForbidden(vote.cause)
-      ? `${vote.node}: ${vote.cause.message}`
+      ? {
+          reason: `${vote.node}: ${vote.cause.message}`,
+          cause: vote.cause,
+          exitCode: EXIT_CODES.noQuorum,
+        }
       : [],
   );
   // Otherwise the other servers could have granted the lock, and the error says why they have not.
-  const preventsMajority = reasons.length >= servers / 2;
-  if (!preventsMajority) return undefined;
-  return { reason: reasons[0] as string, exitCode: EXIT_CODES.noQuorum };
+  const preventsMajority = denials.length >= servers / 2;
+  return preventsMajority ? denials[0] : undefined;
 }

@@ -1,8 +1,7 @@
 import { type RedisNode, Redlock } from "@redlatch/core";
 import { UsageError } from "../errors/usage-error.ts";
-import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { describeRefusedDatabase } from "./cluster-mistakes.ts";
+import { ClusterDatabaseError } from "./cluster-mistakes.ts";
 import { findAddresses, type NodeOptions } from "./find-addresses.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
 import { type LockSettings, readLockSettings } from "./lock-settings.ts";
@@ -28,8 +27,8 @@ interface ConnectOptions {
   readonly minReplicas?: number;
   /** Whether locks get fencing tokens, which can prolong a quarantine. */
   readonly fencing?: boolean;
-  /** Whether to say on standard error that a Cluster refuses the database in its address. */
-  readonly warnsOfDatabase?: boolean;
+  /** Whether the command goes on if the database in the address of a Cluster is wrong, to report that itself. */
+  readonly reportsDatabase?: boolean;
 }
 
 /**
@@ -42,7 +41,7 @@ interface ConnectOptions {
 export async function connect(
   options: NodeOptions,
   { environment, interrupted, stderr }: Pick<Terminal, "environment" | "stderr" | "interrupted">,
-  { minReplicas = 0, fencing = false, warnsOfDatabase = true }: ConnectOptions = {},
+  { minReplicas = 0, fencing = false, reportsDatabase = false }: ConnectOptions = {},
 ): Promise<Connection> {
   const { addresses, source } = findAddresses(options, environment);
   // That is what a missing secret leaves.
@@ -55,15 +54,15 @@ export async function connect(
       "--min-replicas and REDLATCH_MIN_REPLICAS do not work over HTTP, as WAIT needs a connection",
     );
   const links = addresses.map((address) => openLink(address, tls, minReplicas));
-  if (warnsOfDatabase) warnOfRefusedDatabases(links, { stderr });
   const disconnect = (): void => {
     for (const link of links) link.close();
   };
   try {
     const nodes = links.map(({ node }) => node);
     const redlock = createRedlock(nodes, settings, fencing);
-    await firstContact(links, settings, interrupted);
+    const failures = await firstContact(links, settings, interrupted);
     interrupted.throwIfAborted();
+    if (!reportsDatabase) refuseWrongDatabases(failures, links.length);
     const close = (): Promise<void> => redlock.close().finally(disconnect);
     return { redlock, nodes, links, source, settings, close };
   } catch (error) {
@@ -72,12 +71,12 @@ export async function connect(
   }
 }
 
-/** Does not stop the command, because such an address works on Redis, where all clients lock in database 0. */
-function warnOfRefusedDatabases(links: readonly Link[], terminal: Pick<Terminal, "stderr">): void {
-  for (const link of links)
-    link.onRefusedDatabase?.((refusal) =>
-      say(terminal, `${link.node.name} ${describeRefusedDatabase(link, refusal)}`),
-    );
+/** Such a node never votes, so waiting would not help if the others are no majority. */
+function refuseWrongDatabases(failures: readonly Failure[], nodeCount: number): void {
+  const mistakes = failures.filter(({ error }) => error instanceof ClusterDatabaseError);
+  if (mistakes.length < nodeCount / 2) return;
+  const [{ node, error }] = mistakes as [Failure];
+  throw new UsageError(`${node}: ${error.message}`);
 }
 
 function createRedlock(
@@ -98,26 +97,37 @@ function createRedlock(
   }
 }
 
-/** Waits until a majority has answered, all nodes have answered or failed, or the time is over. */
+interface Failure {
+  readonly node: string;
+  readonly error: Error;
+}
+
+/** Waits until a majority has answered, all nodes have answered or failed, or the time is over. Returns the failures. */
 async function firstContact(
   links: readonly Link[],
   { keyPrefix }: LockSettings,
   interrupted: AbortSignal,
-): Promise<void> {
+): Promise<readonly Failure[]> {
   const signal = AbortSignal.timeout(FIRST_CONTACT_MS);
   // A command that every client of the locks may use.
   const key = `${keyPrefix}first-contact`;
   let answers = 0;
+  const failures: Failure[] = [];
   await new Promise<void>((resolve) => {
     const stop = (): void => resolve();
     signal.addEventListener("abort", stop);
     interrupted.addEventListener("abort", stop);
     const contacts = links.map(async (link) => {
-      // A Cluster connects now, and not within the timeout of the first lock.
-      await Promise.all([link.node.send(["PTTL", key], { key, signal }), link.findShards()]);
-      answers++;
-      if (answers > links.length / 2) resolve();
+      try {
+        // A Cluster connects now, and not within the timeout of the first lock.
+        await Promise.all([link.node.send(["PTTL", key], { key, signal }), link.findShards()]);
+        answers++;
+        if (answers > links.length / 2) resolve();
+      } catch (error) {
+        failures.push({ node: link.node.name, error: error as Error });
+      }
     });
-    Promise.allSettled(contacts).then(stop);
+    Promise.all(contacts).then(stop);
   });
+  return failures;
 }

@@ -12,10 +12,8 @@ export interface Link {
   readonly minReplicas: number;
   /** Whether the node has turned out to be a Cluster so far. */
   readonly hasJoinedCluster?: boolean;
-  /** The server's error, if the node has turned out to be a Cluster that refuses the database in its address. */
-  readonly databaseRefusal?: Error | undefined;
-  /** Calls the listener once, when `databaseRefusal` becomes known. */
-  onRefusedDatabase?(listener: (refusal: Error) => void): void;
+  /** Whether the server has said that it is part of a Cluster without databases, although the address names one. */
+  readonly ignoresDatabase?: boolean;
   /** The masters that the node consists of, for commands without a key. Only a Cluster has several. */
   findShards(): Promise<readonly RedisNode[]>;
   /** Asks the server at the address whether it is a Sentinel. May never resolve if there is no connection. */

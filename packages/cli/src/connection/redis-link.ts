@@ -1,16 +1,23 @@
 import type { ConnectionOptions } from "node:tls";
-import type { RedisNode } from "@redlatch/core";
+import type { Command, RedisNode, SendOptions } from "@redlatch/core";
 import {
   errorText,
+  hasNoDatabases,
   isMoved,
   isNotSent,
   isSelectRefused,
+  looksLikeServerError,
   markNotSent,
 } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { Cluster, Redis, type RedisOptions } from "ioredis";
 import type { Address, Endpoint } from "./address.ts";
-import { NoAddressError } from "./cluster-mistakes.ts";
+import {
+  ambiguousDatabaseError,
+  ClusterDatabaseError,
+  NoAddressError,
+  refusedDatabaseError,
+} from "./cluster-mistakes.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
 import { probe } from "./probe.ts";
 import { chooseServerName } from "./server-name.ts";
@@ -59,11 +66,14 @@ export class RedisLink implements Link {
   readonly minReplicas: number;
   readonly #tls: ConnectionOptions | undefined;
   readonly #client: Redis;
+  /** The node of the server in the address, also after the link has joined its Cluster. */
+  readonly #server: RedisNode;
   #cluster: Cluster | undefined;
   #current: RedisNode;
   #isClosed = false;
-  #selectError: Error | undefined;
-  #onRefusedDatabase: ((refusal: Error) => void) | undefined;
+  #ignoresDatabase = false;
+  /** Whether it is still open if the application would use the database in the address. */
+  #isDatabaseInDoubt: boolean;
 
   constructor(address: Address, tls: ConnectionOptions | undefined, minReplicas = 0) {
     this.address = address;
@@ -76,19 +86,17 @@ export class RedisLink implements Link {
     });
     // ioredis reports a refused SELECT only by this event, and goes on in database 0.
     this.#client.on("error", (error) => {
-      if (!isSelectRefused(error)) return;
-      this.#selectError = error;
-      this.#reportRefusedDatabase();
+      if (hasNoDatabases(error)) this.#ignoresDatabase = true;
     });
-    this.#current = ioredisNode(this.#client, this.#nodeOptions());
-    if (address.kind === "tcp" && address.seeds.length > 0) this.#joinCluster();
+    this.#server = ioredisNode(this.#client, this.#nodeOptions());
+    this.#current = this.#server;
+    const { kind, seeds, options } = address;
+    // No Cluster client takes a URL with ?cluster=, so its database is meant for this command.
+    this.#isDatabaseInDoubt = kind === "tcp" && seeds.length === 0 && Boolean(options.db);
+    if (kind === "tcp" && seeds.length > 0) this.#joinCluster();
     const send: RedisNode["send"] = (command, options) =>
-      this.#current.send(command, options).catch((error: Error) => {
-        if (isNotSent(error) && this.#announcesNoAddress()) throw new NoAddressError();
-        if (SENTINEL_REFUSES_LOGIN.test(errorText(error))) throw new SentinelLoginError(error);
-        if (!isMoved(error)) throw error;
-        this.#joinCluster();
-        return this.#current.send(command, options);
+      this.#send(command, options).catch(async (error: Error) => {
+        throw await this.#explain(error);
       });
     // The commands have no option for the timeout, and wait for their connections before they ask for a lock.
     const overrides = { send, hasFixedTimeout: true };
@@ -102,17 +110,12 @@ export class RedisLink implements Link {
     return this.#cluster !== undefined;
   }
 
-  get databaseRefusal(): Error | undefined {
-    return this.hasJoinedCluster ? this.#selectError : undefined;
-  }
-
-  onRefusedDatabase(listener: (refusal: Error) => void): void {
-    this.#onRefusedDatabase = listener;
-    this.#reportRefusedDatabase();
+  get ignoresDatabase(): boolean {
+    return this.#ignoresDatabase;
   }
 
   async findShards(): Promise<readonly RedisNode[]> {
-    if (!this.#cluster && !(await this.#hasMode("cluster"))) return [this.node];
+    if (!(await this.#isCluster())) return [this.node];
     const cluster = this.#joinCluster();
     if (cluster.status !== "ready") await new Promise((resolve) => cluster.once("ready", resolve));
     return cluster.nodes("master").map((master) => ({
@@ -146,24 +149,62 @@ export class RedisLink implements Link {
     this.#cluster?.disconnect();
   }
 
+  async #send(command: Command, options: SendOptions): Promise<unknown> {
+    if (this.#isDatabaseInDoubt) {
+      if (await this.#isClusterWithDatabases(options)) throw ambiguousDatabaseError(this.address);
+      this.#isDatabaseInDoubt = false;
+    }
+    return this.#current.send(command, options).catch((error: Error) => {
+      if (!isMoved(error)) throw error;
+      this.#joinCluster();
+      return this.#current.send(command, options);
+    });
+  }
+
+  /** Asks on the connection for locks, so that it fails as a lock would if the server does not answer. */
+  async #isClusterWithDatabases(options: SendOptions): Promise<boolean> {
+    const greeting = await this.#server.send(["HELLO"], options).catch((error) => {
+      // Old servers and some proxies do not know this form of HELLO.
+      if (looksLikeServerError(error)) return [];
+      throw error;
+    });
+    if (!namesMode(greeting, "cluster")) return false;
+    try {
+      await this.#server.send(["SELECT", `${this.address.options.db}`], options);
+      return true;
+    } catch (error) {
+      if (hasNoDatabases(error)) return false;
+      throw error;
+    }
+  }
+
+  /** Replaces an error whose cause or fix is special to the command line. */
+  async #explain(error: Error): Promise<Error> {
+    if (error instanceof ClusterDatabaseError) return error;
+    const refusesDatabase = this.address.options.db && isSelectRefused(error.cause);
+    if (refusesDatabase && (await this.#isCluster()))
+      return refusedDatabaseError(this.address, findFirstCause(error));
+    if (isNotSent(error) && this.#announcesNoAddress()) return new NoAddressError();
+    if (SENTINEL_REFUSES_LOGIN.test(errorText(error))) return new SentinelLoginError(error);
+    return error;
+  }
+
+  async #isCluster(): Promise<boolean> {
+    return this.hasJoinedCluster || this.#hasMode("cluster");
+  }
+
   /** Asks by HELLO, which no ACL can deny. */
   async #hasMode(mode: "cluster" | "sentinel"): Promise<boolean> {
     const reply = await this.#client
       .call("HELLO", this.#client.options.protocol ?? 2)
       .catch(() => []);
-    return Object.values(reply as object).includes(mode);
+    return namesMode(reply, mode);
   }
 
   /** ioredis leaves out a server without an address. If any slot has a server, the failure has another cause. */
   #announcesNoAddress(): boolean {
     const slots = this.#cluster?.slots ?? [];
     return slots.length > 0 && slots.every((servers) => servers.length === 0);
-  }
-
-  #reportRefusedDatabase(): void {
-    if (!this.databaseRefusal) return;
-    this.#onRefusedDatabase?.(this.databaseRefusal);
-    this.#onRefusedDatabase = undefined;
   }
 
   #joinCluster(): Cluster {
@@ -184,7 +225,6 @@ export class RedisLink implements Link {
       ...this.#nodeOptions(),
       name: this.#current.name,
     });
-    this.#reportRefusedDatabase();
     return this.#cluster;
   }
 
@@ -224,6 +264,13 @@ export class RedisLink implements Link {
     };
   }
 }
+
+const namesMode = (greeting: unknown, mode: string): boolean =>
+  Object.values(greeting as object).includes(mode);
+
+/** Finds the server's own words, without the adapter's advice. */
+const findFirstCause = (error: Error): Error =>
+  error.cause instanceof Error ? findFirstCause(error.cause) : error;
 
 /** Reads the `host:port` of ioredis, which has no brackets around an IPv6 address. */
 function splitEndpoint(text: string): Endpoint {

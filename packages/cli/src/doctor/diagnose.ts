@@ -13,9 +13,6 @@ import { reasonText } from "../errors/reason.ts";
 
 const TIME_LIMIT_MS = 1_500;
 
-/** How the diagnosis of a refused database begins. */
-export const REFUSES_DATABASE = "refuses database";
-
 const SENTINEL =
   "is a Sentinel, which stores no locks. Write redis+sentinel://host:port/mymaster, with the name of its master";
 
@@ -51,7 +48,7 @@ export async function diagnose(link: Link, failure: Error): Promise<string | und
   // An unknown command alone proves no Sentinel, because `rename-command` gives the same error.
   if (isUnknownCommand(failure)) return (await isSentinel(link)) ? SENTINEL : undefined;
   if (isSelectRefused(failure.cause))
-    return `${REFUSES_DATABASE} ${link.address.options.db}: ${reasonText(failure.cause as Error)}`;
+    return `refuses database ${link.address.options.db}: ${reasonText(failure.cause as Error)}`;
   const cause = recognize(failure.message);
   if (cause || !failedWithoutReply(failure)) return cause;
   return recognize((await link.probe?.()) ?? "");

@@ -1,10 +1,15 @@
-import { replicate, requireProgram, startCluster, startServers } from "@redlatch/test-servers";
+import {
+  type RealServer,
+  replicate,
+  requireProgram,
+  startCluster,
+  startServers,
+} from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { runRedlatch } from "../../../../../packages/cli/test/start-redlatch.ts";
 
 const COMMANDS = ["run job -- true", "status job", "list", "release --force job"];
-const REFUSAL =
-  /is a Cluster that refuses database 1 \(ERR .*\), so this command can lock only in database 0/g;
+const AMBIGUOUS = "Cluster clients ignore the database in a URL";
 
 async function call(line: string, nodes: string) {
   const { code, stdout, stderr } = await runRedlatch(nodes, ...line.split(" "));
@@ -17,38 +22,122 @@ const startValkey = (databases: number) =>
     args: ["--cluster-databases", `${databases}`],
   });
 
-it("each command says once that a Cluster refuses its database, and still works", async () => {
-  await using cluster = await startCluster(2, { password: "s3cret" });
-  const [first, second] = cluster.servers;
-  for (const nodes of [`${first!.url}/1`, `${first!.url}/1?cluster=127.0.0.1:${second!.port}`]) {
-    for (const line of [...COMMANDS, "doctor"]) {
-      const { code, text } = await call(line, nodes);
-      expect(text.match(REFUSAL), line).toHaveLength(1);
-      expect(code, line).toBe(0);
-    }
+const listKeys = async (servers: readonly RealServer[]) =>
+  `${await Promise.all(servers.map((server) => server.command("INFO", "keyspace")))}`.match(
+    /^db\d+/gm,
+  ) ?? [];
+
+it.for(["redis-6", "redis-8"] as const)(
+  "commands work on a Cluster of %s, which has no databases, whatever its address names",
+  async (name) => {
+    await using cluster = await startCluster(2, {
+      program: requireProgram(name),
+      password: "s3cret",
+    });
+    const [first, second] = cluster.servers;
+    for (const nodes of [`${first!.url}/1`, `${first!.url}/1?cluster=127.0.0.1:${second!.port}`])
+      for (const line of COMMANDS)
+        expect(await call(line, nodes), line).toEqual({
+          code: 0,
+          text: expect.not.stringContaining("database"),
+        });
+    const { text } = await call("doctor --only locks", `${first!.url}/1`);
+    expect(text).toMatch(
+      /^note +reachable .* without databases.*\nok +replica\nok +locks\n0 errors, 0 warnings\n$/,
+    );
+  },
+);
+
+it("each command refuses a database in the URL of a Cluster of Valkey, and stores nothing", async () => {
+  await using cluster = await startValkey(2);
+  const { url, host, port } = cluster.servers[0]!;
+  const others = ["run --wait 1h job -- true", "elect job -- true", "watch job", "doctor"];
+  for (const line of [...COMMANDS, ...others]) {
+    const { code, text } = await call(line, `${url}/1`);
+    expect(code, line).toBe(line === "doctor" ? 1 : 64);
+    expect(text.split(AMBIGUOUS), line).toHaveLength(2);
+    expect(text, line).toMatch(
+      new RegExp(`add \\?cluster=${host}:${port} .* in place.* first stop all`),
+    );
   }
-  const { text } = await call("doctor --only locks", `${first!.url}/1`);
-  expect(text).toMatch(/^note +reachable .*\nok +replica\nok +locks\n0 errors, 0 warnings\n$/);
-  expect((await call("status job", `${first!.url}/0`)).text).not.toMatch(/database/);
+  expect(await call("status job", `${url}?db=1`)).toMatchObject({ code: 64 });
+  expect(await listKeys(cluster.servers)).toEqual([]);
+  expect(await call("run job -- true", `${url}/0`)).toEqual({ code: 0, text: "" });
 });
 
-it("no command objects to a database that a Cluster of Valkey has", async () => {
+it("with ?cluster=, commands use the database in the address of a Cluster of Valkey", async () => {
   await using cluster = await startValkey(2);
+  const { url, host, port } = cluster.servers[0]!;
   for (const line of [...COMMANDS, "doctor"]) {
-    expect(await call(line, `${cluster.servers[0]!.url}/1`), line).toEqual({
+    expect(await call(line, `${url}/1?cluster=${host}:${port}`), line).toEqual({
       code: 0,
       text: expect.not.stringContaining("database"),
     });
   }
+  expect(new Set(await listKeys(cluster.servers))).toEqual(new Set(["db1"]));
 });
 
-it("each command names a database that a Cluster of Valkey lacks", async () => {
+it("a Cluster of Valkey that answers only after the start gives no lock in the database of its URL", async () => {
+  await using cluster = await startValkey(2);
+  await using pool = await startServers(2);
+  const [late] = cluster.servers;
+  const [good, taken] = pool.servers;
+  await taken!.command("SET", "lock:job", "other");
+  await late!.hang();
+  const ended = call(
+    "run --verbose --wait 4s job -- true",
+    `${late!.url}/1,${good!.url},${taken!.url}`,
+  );
+  await expect
+    .poll(() => good!.command("INFO", "commandstats"), { timeout: 30_000 })
+    .toContain("evalsha");
+  await late!.resume();
+  expect([69, 75]).toContain((await ended).code);
+  expect(await listKeys(cluster.servers)).toEqual([]);
+});
+
+it("each command refuses a database that a Cluster of Valkey lacks", async () => {
   await using cluster = await startValkey(1);
-  const nodes = `${cluster.servers[0]!.url}/1`;
-  for (const line of COMMANDS)
-    expect((await call(line, nodes)).text, line).toContain("DB index is out of range");
-  for (const line of ["run --wait 20s job -- true", "doctor"])
-    expect((await call(line, nodes)).text.match(/refuses database 1/g), line).toHaveLength(1);
+  for (const line of [...COMMANDS, "run --wait 1h job -- true", "doctor"]) {
+    expect(await call(line, `${cluster.servers[0]!.url}/1`), line).toEqual({
+      code: line === "doctor" ? 1 : 64,
+      text: expect.stringContaining(
+        "the Cluster refuses database 1 (ERR DB index is out of range). If",
+      ),
+    });
+  }
+  expect(await listKeys(cluster.servers)).toEqual([]);
+});
+
+it.for([
+  ["redis-6", "-select", "/1", /'select' command.*allow \+select/],
+  ["redis-8", "-select", "/1", /'select' command.*allow \+select/],
+  ["valkey", "db=0", "/1", /to access database.*Use a database/],
+  ["valkey", "db=1", "", /to access database.*Name the database/],
+] as const)(
+  "on %s with the ACL rule %s, run and elect blame the database",
+  async ([name, rule, path, cause]) => {
+    await using pool = await startServers(1, { program: requireProgram(name) });
+    const server = pool.servers[0]!;
+    await server.command("ACL", "SETUSER", "app", "on", ">s3cret", "~*", "+@all", rule);
+    const nodes = server.url.replace("//", "//app:s3cret@") + path;
+    for (const command of ["run", "run --no-fencing", "run --shared", "elect"]) {
+      const { code, text } = await call(`${command} job -- true`, nodes);
+      expect(text, command).toMatch(/^error: the servers deny the database /);
+      expect(text, command).toMatch(cause);
+      expect(text, command).not.toMatch(/fencing|\+time|not supported/);
+      expect(code, command).toBe(69);
+    }
+  },
+);
+
+it("a server without HELLO gives locks in the database of its URL", async () => {
+  await using pool = await startServers(1, { args: ["--rename-command", "HELLO", "HIDDEN"] });
+  expect(await call("run job -- true", `${pool.servers[0]!.url}/1?protocol=2`)).toEqual({
+    code: 0,
+    text: "",
+  });
+  expect(await listKeys(pool.servers)).toEqual(["db1"]);
 });
 
 it("each command exits if it is given a replica in a Cluster of Valkey, and a database that it lacks", async () => {
@@ -70,19 +159,16 @@ it("doctor tells a database that a Cluster of Valkey refuses from a command that
     return (await call("doctor --only locks", first!.url + path)).text;
   };
   const others = `?cluster=127.0.0.1:${second!.port}`;
-  expect(await examine("alldbs", `/5${others}`)).toMatch(
-    /^warning +reachable .* refuses database 5 /,
-  );
-  expect(await examine("resetdbs db=0", `/1${others}`)).toMatch(
-    /^warning +reachable .* refuses database 1 \(NOPERM No permissions to access database\)/,
+  expect(await examine("resetdbs db=0", "/1")).toMatch(
+    /^error +reachable .* refuses database 1 \(NOPERM No permissions to access database\)/,
   );
   // Valkey uses the same words for a command in database 0.
   for (const path of ["", others])
     expect(await examine("resetdbs db=1", path)).toMatch(
       /^error +reachable +\S+ does not answer: NOPERM No permissions to access database\n/,
     );
-  expect(await examine("resetdbs db=1 -select", `/1${others}`)).toMatch(
-    /^error +reachable .* refuses database 1 .*'select'.* Another problem: .* to access database\n/,
+  expect(await examine("resetdbs db=1 -select", "/1")).toMatch(
+    /^error +reachable .* refuses database 1 .*'select'/,
   );
 });
 
@@ -100,7 +186,6 @@ it("each command names the setting that a Cluster of one server needs, and works
   for (const line of [...COMMANDS, "doctor"]) {
     const { code, text } = await call(line, `${server.url}/1`);
     expect(text, line).toContain("Set cluster-announce-ip");
-    expect(text.match(REFUSAL), line).toHaveLength(1);
     expect(text, line).not.toContain("TLS");
     expect(code, line).toBe(line === "doctor" ? 1 : 69);
   }
