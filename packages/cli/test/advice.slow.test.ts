@@ -82,7 +82,7 @@ it.concurrent("run does not blame the permissions if only a minority denies fenc
   test.expect(text).toContain("choose another name or key prefix");
 });
 
-it.concurrent("after a move from one server to three, the warning names a Redis command that ends it", async (test) => {
+it.concurrent("after a move from one server to three, the refusal names a Redis command that ends it", async (test) => {
   const servers = await start(test, 3);
   const [first] = servers;
   const toAddress = ({ url }: RealServer) => `${url}?keyPrefix=app:`;
@@ -93,6 +93,7 @@ it.concurrent("after a move from one server to three, the warning names a Redis 
   test.expect(port).toBe(`${first.port}`);
   test.expect(await first.command("DEL", key)).toBe(1);
   test.expect(await call("doctor --only node-list", nodes)).toMatchObject({ code: 0 });
+  test.expect(await runRedlatch(nodes, "run", "job", "--", "true")).toMatchObject({ code: 0 });
 });
 
 it.concurrent("run does not recommend nodeTimeoutMs, for which it has no option", async (test) => {

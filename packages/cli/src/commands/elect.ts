@@ -4,6 +4,11 @@ import { explainDenial } from "../acquisition/explain-denial.ts";
 import { reportProgress } from "../acquisition/report-progress.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
+import {
+  isMismatchRefusal,
+  mismatchError,
+  readMismatchAction,
+} from "../connection/node-list-mismatch.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
 import { reasonText } from "../errors/reason.ts";
 import { trackDeadline, VALID_PART } from "../supervision/deadline.ts";
@@ -40,6 +45,7 @@ Exit code:
   64   wrong usage
   69   too many servers timed out or failed at the start, or they deny elections
   70   another process may lead now: the command was stopped
+  78   other clients use other servers: the command was not started (see --on-node-list-mismatch)
   126, 127  the command cannot be executed, or was not found
 
 Variables for the command:
@@ -82,6 +88,7 @@ async function elect(
   const settings = resolveCommand(options, words, terminal);
   const connection = await connect(options, terminal, {
     minReplicas: readMinReplicas(options, terminal.environment),
+    onNodeListMismatch: readMismatchAction(options, terminal.environment),
   });
   const { redlock, close } = connection;
   const followDeadline = trackDeadline(redlock, options.ttl);
@@ -116,12 +123,18 @@ async function elect(
       // The rest of the lease, less the drift of clocks, is what the command has to end.
       renewDeadlineMs: options.ttl * VALID_PART - settings.graceMs,
     });
-    election.on("error", ({ error }) => say(terminal, reasonText(error as Error)));
+    const campaign = new AbortController();
+    onAbort(terminal.interrupted, () => campaign.abort(terminal.interrupted.reason));
+    election.on("error", ({ error }) => {
+      // A candidate that went on would look like a healthy standby, although it can never lead.
+      if (isMismatchRefusal(error)) campaign.abort(mismatchError());
+      else say(terminal, reasonText(error as Error));
+    });
     // Rejects if too many servers time out or fail. `run` would wait for them.
     await election.leader();
     // `lead` reports a loss itself, with its own exit code.
-    await election.run(lead, { once: true, onLost: "return", signal: terminal.interrupted });
-    terminal.interrupted.throwIfAborted();
+    await election.run(lead, { once: true, onLost: "return", signal: campaign.signal });
+    campaign.signal.throwIfAborted();
     return exitCode;
   } catch (error) {
     throw explainDenial(error, "elections", connection);

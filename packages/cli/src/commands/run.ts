@@ -8,6 +8,7 @@ import { formatDuration, parseDuration } from "../arguments/duration.ts";
 import { integer } from "../arguments/integer.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
+import { readMismatchAction } from "../connection/node-list-mismatch.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
 import { trackDeadline } from "../supervision/deadline.ts";
 import { findExtensionFailure } from "../supervision/extension-failure.ts";
@@ -50,6 +51,7 @@ Exit code:
   69   too many servers timed out, failed or are in quarantine: the command was not started
   70   the lock was lost while the command ran
   75   somebody else holds the lock (see --held-exit-code)
+  78   other clients use other servers: the command was not started (see --on-node-list-mismatch)
   124  the command was stopped at --max-time
   126, 127  the command cannot be executed, or was not found
 
@@ -124,6 +126,7 @@ async function run(
   checkGuard("--min-hold", options.minHold, terminal);
   const connection = await connect(options, terminal, {
     minReplicas: readMinReplicas(options, terminal.environment),
+    onNodeListMismatch: readMismatchAction(options, terminal.environment),
     fencing: options.fencing && !options.shared,
   });
   const { redlock, close } = connection;

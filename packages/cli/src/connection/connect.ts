@@ -1,10 +1,11 @@
-import { type RedisNode, Redlock } from "@redlatch/core";
+import { type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
 import { UsageError } from "../errors/usage-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { ClusterDatabaseError } from "./cluster-mistakes.ts";
 import { findAddresses, type NodeOptions } from "./find-addresses.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
 import { type LockSettings, readLockSettings } from "./lock-settings.ts";
+import { type MismatchAction, reportMismatch } from "./node-list-mismatch.ts";
 import { openLink } from "./open-link.ts";
 import { readTlsOptions } from "./tls.ts";
 
@@ -27,6 +28,8 @@ interface ConnectOptions {
   readonly minReplicas?: number;
   /** Whether locks get fencing tokens, which can prolong a quarantine. */
   readonly fencing?: boolean;
+  /** Only commands that take locks compare their servers with those of other clients. */
+  readonly onNodeListMismatch?: MismatchAction;
   /** Whether the command goes on if the database in the address of a Cluster is wrong, to report that itself. */
   readonly reportsDatabase?: boolean;
 }
@@ -41,7 +44,12 @@ interface ConnectOptions {
 export async function connect(
   options: NodeOptions,
   { environment, interrupted, stderr }: Pick<Terminal, "environment" | "stderr" | "interrupted">,
-  { minReplicas = 0, fencing = false, reportsDatabase = false }: ConnectOptions = {},
+  {
+    minReplicas = 0,
+    fencing = false,
+    onNodeListMismatch = "ignore",
+    reportsDatabase = false,
+  }: ConnectOptions = {},
 ): Promise<Connection> {
   const { addresses, source } = findAddresses(options, environment);
   // That is what a missing secret leaves.
@@ -59,7 +67,8 @@ export async function connect(
   };
   try {
     const nodes = links.map(({ node }) => node);
-    const redlock = createRedlock(nodes, settings, fencing);
+    const redlock = createRedlock(nodes, { ...settings, fencing, onNodeListMismatch });
+    reportMismatch(redlock, { stderr });
     const failures = await firstContact(links, settings, interrupted);
     interrupted.throwIfAborted();
     if (!reportsDatabase) refuseWrongDatabases(failures, links.length);
@@ -79,15 +88,11 @@ function refuseWrongDatabases(failures: readonly Failure[], nodeCount: number): 
   throw new UsageError(`${node}: ${error.message}`);
 }
 
-function createRedlock(
-  nodes: readonly RedisNode[],
-  settings: LockSettings,
-  fencing: boolean,
-): Redlock {
+function createRedlock(nodes: readonly RedisNode[], settings: RedlockOptions): Redlock {
   try {
     // The default TTL would be refused under a shorter restart guard.
     const ttlMs = settings.restartGuard?.maxTtlMs;
-    const redlock = new Redlock(nodes, { ...settings, ttlMs, fencing });
+    const redlock = new Redlock(nodes, { ...settings, ttlMs });
     // Otherwise the core prints warnings. Commands say themselves which servers fail, and if a lock is lost.
     redlock.on("error", () => {});
     return redlock;

@@ -1,12 +1,15 @@
 import { type RedisNode, Redlock } from "@redlatch/core";
 import { markNotSent, NODE_LIST_PREFIX } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
+import { isMismatchRefusal } from "../connection/node-list-mismatch.ts";
 import { reasonText } from "../errors/reason.ts";
 import type { Finding } from "./finding.ts";
 import type { Server } from "./server.ts";
 
 const TIME_LIMIT_MS = 2_000;
 const CHECK = "node-list";
+const REFUSAL =
+  "Until then, clients with this list get no locks by default, and run and elect exit with 78";
 
 /**
  * Finds out whether other clients use other servers, so that they can hold the same locks.
@@ -22,15 +25,7 @@ export async function compareNodeLists(servers: readonly Server[]): Promise<read
   const nodes = servers.map(({ node }, index) =>
     replayList(node, answers[index] as Promise<unknown>),
   );
-  // Compares the lists before it asks for a lock, which these nodes do not grant.
-  const redlock = new Redlock(nodes, { keyPrefix, onNodeListMismatch: "refuse" });
-  let mismatch: string | undefined;
-  redlock.on("nodeListMismatch", ({ error }) => {
-    mismatch = error.message;
-  });
-  redlock.on("nodeFailed", () => {});
-  await redlock.tryAcquire(servers[0]?.resource ?? CHECK).catch(() => {});
-  await redlock.close();
+  const mismatch = await describeMismatch(nodes, keyPrefix);
   return servers.map(({ node: { name: node } }, index) => {
     const result = results[index];
     if (mismatch !== undefined) return { check: CHECK, node, level: "error", message: mismatch };
@@ -38,6 +33,22 @@ export async function compareNodeLists(servers: readonly Server[]): Promise<read
       return { check: CHECK, node, level: "unknown", message: reasonText(result.reason) };
     return { check: CHECK, node, level: "ok" };
   });
+}
+
+/** Lets the core compare the lists, by asking for a lock that these nodes do not grant. */
+async function describeMismatch(
+  nodes: readonly RedisNode[],
+  keyPrefix: string | undefined,
+): Promise<string | undefined> {
+  const redlock = new Redlock(nodes, { keyPrefix, onNodeListMismatch: "refuse" });
+  let mismatch: string | undefined;
+  redlock.on("nodeListMismatch", ({ error }) => {
+    mismatch = error.message;
+  });
+  redlock.on("nodeFailed", () => {});
+  const isRefused = await redlock.tryAcquire(CHECK).then(() => false, isMismatchRefusal);
+  await redlock.close();
+  return isRefused ? `${mismatch}. ${REFUSAL}` : mismatch;
 }
 
 /** A node that gives this answer if it is asked for its list, and refuses all else, so that nothing is locked or stored. */

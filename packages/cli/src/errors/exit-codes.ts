@@ -7,6 +7,8 @@ export const EXIT_CODES = {
   lost: 70,
   /** Somebody else holds the lock. */
   held: 75,
+  /** Other clients use other servers, so they could hold the same lock. */
+  otherServers: 78,
   /** The command has reached `--max-time`. `timeout` uses the same code. */
   timedOut: 124,
   notExecutable: 126,
