@@ -6,12 +6,12 @@ import {
   isMoved,
   isNotSent,
   isSelectRefused,
-  looksLikeServerError,
   markNotSent,
 } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
 import { Cluster, Redis, type RedisOptions } from "ioredis";
 import type { Address, Endpoint } from "./address.ts";
+import { findDatabaseRefusal, isClusterWithDatabase, namesMode } from "./cluster-database.ts";
 import {
   ambiguousDatabaseError,
   ClusterDatabaseError,
@@ -65,6 +65,7 @@ export class RedisLink implements Link {
   readonly node: RedisNode;
   readonly minReplicas: number;
   readonly #tls: ConnectionOptions | undefined;
+  readonly #database: number;
   readonly #client: Redis;
   /** The node of the server in the address, also after the link has joined its Cluster. */
   readonly #server: RedisNode;
@@ -74,11 +75,13 @@ export class RedisLink implements Link {
   #ignoresDatabase = false;
   /** Whether it is still open if the application would use the database in the address. */
   #isDatabaseInDoubt: boolean;
+  #databaseRefusal: ClusterDatabaseError | undefined;
 
   constructor(address: Address, tls: ConnectionOptions | undefined, minReplicas = 0) {
     this.address = address;
     this.minReplicas = minReplicas;
     this.#tls = tls;
+    this.#database = address.options.db ?? 0;
     this.#client = new Redis({
       ...this.#clientOptions(),
       ...this.#locate(),
@@ -90,9 +93,9 @@ export class RedisLink implements Link {
     });
     this.#server = ioredisNode(this.#client, this.#nodeOptions());
     this.#current = this.#server;
-    const { kind, seeds, options } = address;
+    const { kind, seeds } = address;
     // No Cluster client takes a URL with ?cluster=, so its database is meant for this command.
-    this.#isDatabaseInDoubt = kind === "tcp" && seeds.length === 0 && Boolean(options.db);
+    this.#isDatabaseInDoubt = kind === "tcp" && seeds.length === 0 && this.#database > 0;
     if (kind === "tcp" && seeds.length > 0) this.#joinCluster();
     const send: RedisNode["send"] = (command, options) =>
       this.#send(command, options).catch(async (error: Error) => {
@@ -118,6 +121,7 @@ export class RedisLink implements Link {
     if (!(await this.#isCluster())) return [this.node];
     const cluster = this.#joinCluster();
     if (cluster.status !== "ready") await new Promise((resolve) => cluster.once("ready", resolve));
+    if (this.#database > 0) await this.#checkDatabase(cluster);
     return cluster.nodes("master").map((master) => ({
       name: `${master.options.host}:${master.options.port}`,
       send: ([name, ...args]) => master.call(name, ...args),
@@ -150,8 +154,10 @@ export class RedisLink implements Link {
   }
 
   async #send(command: Command, options: SendOptions): Promise<unknown> {
+    if (this.#databaseRefusal) throw this.#databaseRefusal;
     if (this.#isDatabaseInDoubt) {
-      if (await this.#isClusterWithDatabases(options)) throw ambiguousDatabaseError(this.address);
+      if (await isClusterWithDatabase(this.#server, this.#database, options))
+        throw ambiguousDatabaseError(this.address);
       this.#isDatabaseInDoubt = false;
     }
     return this.#current.send(command, options).catch((error: Error) => {
@@ -161,28 +167,22 @@ export class RedisLink implements Link {
     });
   }
 
-  /** Asks on the connection for locks, so that it fails as a lock would if the server does not answer. */
-  async #isClusterWithDatabases(options: SendOptions): Promise<boolean> {
-    const greeting = await this.#server.send(["HELLO"], options).catch((error) => {
-      // Old servers and some proxies do not know this form of HELLO.
-      if (looksLikeServerError(error)) return [];
-      throw error;
-    });
-    if (!namesMode(greeting, "cluster")) return false;
-    try {
-      await this.#server.send(["SELECT", `${this.address.options.db}`], options);
-      return true;
-    } catch (error) {
-      if (hasNoDatabases(error)) return false;
-      throw error;
-    }
+  /**
+   * ioredis goes on in database 0 if a Cluster refuses another one. The adapter then refuses locks, but commands would
+   * still read and release there.
+   */
+  async #checkDatabase(cluster: Cluster): Promise<void> {
+    const refusal = await findDatabaseRefusal(cluster, this.#database);
+    if (!refusal) return;
+    this.#databaseRefusal = refusedDatabaseError(this.address, refusal);
+    throw this.#databaseRefusal;
   }
 
   /** Replaces an error whose cause or fix is special to the command line. */
   async #explain(error: Error): Promise<Error> {
     if (error instanceof ClusterDatabaseError) return error;
-    const refusesDatabase = this.address.options.db && isSelectRefused(error.cause);
-    if (refusesDatabase && (await this.#isCluster()))
+    const refusesDatabase = this.#database > 0 && isSelectRefused(error.cause);
+    if (isNotSent(error) && refusesDatabase && (await this.#isCluster()))
       return refusedDatabaseError(this.address, findFirstCause(error));
     if (isNotSent(error) && this.#announcesNoAddress()) return new NoAddressError();
     if (SENTINEL_REFUSES_LOGIN.test(errorText(error))) return new SentinelLoginError(error);
@@ -264,9 +264,6 @@ export class RedisLink implements Link {
     };
   }
 }
-
-const namesMode = (greeting: unknown, mode: string): boolean =>
-  Object.values(greeting as object).includes(mode);
 
 /** Finds the server's own words, without the adapter's advice. */
 const findFirstCause = (error: Error): Error =>

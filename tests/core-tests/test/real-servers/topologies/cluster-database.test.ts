@@ -1,4 +1,5 @@
 import {
+  freePort,
   type RealServer,
   replicate,
   requireProgram,
@@ -107,6 +108,40 @@ it("each command refuses a database that a Cluster of Valkey lacks", async () =>
     });
   }
   expect(await listKeys(cluster.servers)).toEqual([]);
+});
+
+it("with ?cluster=, no command falls back on database 0 if a Cluster of Valkey refuses its database", async () => {
+  await using cluster = await startValkey(2);
+  const first = cluster.servers[0]!;
+  const others = `?cluster=127.0.0.1:${first.port}`;
+  await first.command("SET", "lock:job", "other");
+  for (const server of cluster.servers)
+    await server.command("ACL", "SETUSER", "app", "on", ">s3cret", "~*", "+@all", "db=0");
+  const addresses = [
+    `${first.url}/2${others}`,
+    `redis://127.0.0.1:${await freePort()}/2${others}`,
+    `${first.url.replace("//", "//app:s3cret@")}/1${others}`,
+  ];
+  for (const nodes of addresses) {
+    for (const line of [...COMMANDS, "doctor"]) {
+      expect(await call(line, nodes), `${line} on ${nodes}`).toEqual({
+        code: line === "doctor" ? 1 : 64,
+        text: expect.stringContaining("the Cluster refuses database"),
+      });
+    }
+  }
+  expect(await first.command("GET", "lock:job")).toBe("other");
+});
+
+it("a master that hangs does not stop locks on another one in the database of a Cluster", async () => {
+  await using cluster = await startValkey(2);
+  const [first, second] = cluster.servers;
+  await second!.hang();
+  const nodes = `${first!.url}/1?cluster=127.0.0.1:${first!.port}`;
+  expect(await call("run --on-node-list-mismatch ignore job -- true", nodes)).toEqual({
+    code: 0,
+    text: "",
+  });
 });
 
 it.for([
