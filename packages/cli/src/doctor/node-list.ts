@@ -46,7 +46,10 @@ async function describeMismatch(
     mismatch = error.message;
   });
   redlock.on("nodeFailed", () => {});
-  const isRefused = await redlock.tryAcquire(CHECK).then(() => false, isMismatchRefusal);
+  // With a minimum hold, the core compares before its attempt, which would otherwise fail first.
+  const isRefused = await redlock
+    .tryAcquire(CHECK, { minHoldMs: 1 })
+    .then(() => false, isMismatchRefusal);
   await redlock.close();
   return isRefused ? `${mismatch}. ${REFUSAL}` : mismatch;
 }
