@@ -1,10 +1,13 @@
+import type { Command } from "@redlatch/core";
 import { errorText } from "@redlatch/core/internal";
-import type { UserClient } from "./driver.ts";
-import { IS_IN_DATABASE } from "./lua/scripts.generated.ts";
+import type { Master, UserClient } from "./driver.ts";
+import { IS_IN_DATABASE, MARK_TTL_MS, MEET } from "./lua/scripts.generated.ts";
 import { randomSuffix } from "./runtime/random.ts";
-import { warnOnce } from "./runtime/warn.ts";
+import { startStopwatch } from "./runtime/timer.ts";
 
-const BEFORE_MOVING = "If that moves the locks, stop all processes that use them first";
+/** Ends the advice of a refusal, after the fix that moves the locks. */
+export const BEFORE_MOVING: string =
+  "That moves the locks, so stop all processes that use them first";
 
 /** Asks the server whether the user's connection is still in the database of its options. */
 export async function isInDatabase(client: UserClient, key: string): Promise<boolean> {
@@ -14,26 +17,38 @@ export async function isInDatabase(client: UserClient, key: string): Promise<boo
   return Number(reply) === 1;
 }
 
-/** Locks do not follow `select()`: processes that lock in the first database would no longer be excluded. */
-export function warnOfOtherDatabase({ name, database }: UserClient): void {
-  warnOnce(
-    `the client of ${name} has changed its database with select(), but its locks stay in database ${database} and do not exclude locks in the selected one. Give Redlatch a client with the database in its URL or options. ${BEFORE_MOVING}`,
-  );
-}
-
 /**
- * node-redis overwrites the `database` option with the URL's, so we cannot tell whether that option or `select()` chose
- * the other database.
+ * Finds out whether the user's connection and ours lead to the same database of the same server. Takes one round trip
+ * unless the user's connection is slow. Rejects with the error of our connection, or else with that of the user's.
  */
-export function warnOfZeroInUrl({ name }: UserClient): void {
-  warnOnce(
-    `the client of ${name} has database 0 in its URL (/0), but has selected another one with its database option or select(). Its locks stay in database 0 and do not exclude locks in the selected one. Remove the database from the URL, and set it only with the database option. That moves the locks, so stop all processes that use them first`,
-  );
+export async function haveSameKeys(
+  own: Master,
+  sendAsUser: (command: Command) => Promise<unknown>,
+  key: string,
+): Promise<boolean> {
+  const testKey = `${key}:${randomSuffix()}`;
+  // The marks have no token, as the key is nobody's lock.
+  const meet = (mark: string): Command => ["EVAL", MEET.lua, "1", testKey, mark];
+  const readElapsedMs = startStopwatch();
+  const ownReply = own.send(meet(":own"), testKey);
+  const userReply = sendAsUser(meet(":user"));
+  // Nobody awaits it if our connection fails first.
+  userReply.catch(() => {});
+  const replies = [await ownReply, await userReply];
+  if (replies.some((reply) => Number(reply) === 1)) return true;
+  if (readElapsedMs() < MARK_TTL_MS) return false;
+  // Our mark may have expired while the user's connection was blocked, but its own is new.
+  return Number(await own.send(meet(":own"), testKey)) === 1;
 }
 
-/** Locks go on in database 0, because clients still exclude each other if the Cluster refuses all of them. */
-export function warnOfRefusedDatabase(name: string, database: number, refusal: unknown): void {
-  warnOnce(
-    `the client of ${name} cannot select database ${database} (${errorText(refusal)}), so its locks are in database 0 and do not exclude locks in database ${database}. Use a database that exists, and allow +select and that database in the user's ACL. ${BEFORE_MOVING}`,
-  );
+// These texts must contain no word by which the core classifies an error, such as the code of the server's reply.
+
+/** Locks do not follow `select()`: processes that lock in the first database would no longer be excluded. */
+export const describeSelect = (database: number): string =>
+  `it has left database ${database} with select(), and its locks would stay there. Give Redlatch a second client without select(), which leaves the locks where they are. Or put the other database in the client's URL or options. ${BEFORE_MOVING}`;
+
+/** ioredis goes on in database 0, where it does not exclude the clients that the server gives the database. */
+export function describeRefusedDatabase(database: number, refusal: unknown): string {
+  const reason = errorText(refusal).replace(/^[A-Z]+ /, "");
+  return `it cannot select database ${database} (${reason}), so its locks would be in database 0. Remove redisOptions.db, which leaves the locks in database 0. Or use a database that exists, and allow the user +select and that database. ${BEFORE_MOVING}`;
 }

@@ -1,4 +1,5 @@
 import {
+  describeRefusedClient,
   errorFields,
   errorText,
   isClosedWithoutReason,
@@ -62,3 +63,11 @@ export function notSent(
 /** The error of a script that has run, but whose reply does not count because replicas may lack its data. */
 export const notReplicated = (message: string, options?: ErrorOptions): Error =>
   markHasRun(new Error(message, options));
+
+/** The error of a lock that is not asked for, because of its client. `why` names the cause and the fix. */
+export const refuseLock = (why: string, options?: ErrorOptions): Error =>
+  markNotSent(new Error(describeRefusedClient(why), options));
+
+/** The same if the server has answered already, so that the core has to undo the attempt. */
+export const refuseGrant = (why: string, options?: ErrorOptions): Error =>
+  markHasRun(new Error(describeRefusedClient(why), options));

@@ -1,8 +1,8 @@
 import type { Command } from "@redlatch/core";
 import { errorText, isLoginRefused } from "@redlatch/core/internal";
-import { isInDatabase } from "./database.ts";
+import { BEFORE_MOVING, isInDatabase } from "./database.ts";
 import type { UserClient } from "./driver.ts";
-import { notSent } from "./errors.ts";
+import { refuseGrant, refuseLock } from "./errors.ts";
 import { isWorkerd } from "./runtime/per-request.ts";
 import { warnOnce } from "./runtime/warn.ts";
 
@@ -43,7 +43,7 @@ export class Fallback {
     if (reply.status === "rejected") throw reply.reason;
     if (check.status === "rejected") throw createCheckError(check.reason);
     this.#wasInDatabase = check.value;
-    if (!this.#wasInDatabase) throw this.#otherDatabase(loginError);
+    if (!this.#wasInDatabase) throw refuseGrant(this.#describe(loginError), { cause: loginError });
     warnOnce(
       `locks on ${this.#client.name} now share your client's connection, and waiting calls poll, because the server refuses another one (${errorText(loginError)}). Keep valid credentials in the client's URL or options`,
     );
@@ -53,13 +53,11 @@ export class Fallback {
   async #checkDatabase(key: string, loginError: unknown): Promise<void> {
     const client = this.#client;
     this.#wasInDatabase = await isInDatabase(client, key).catch(() => Promise.reject(loginError));
-    if (!this.#wasInDatabase) throw notSent(client.name, client, this.#otherDatabase(loginError));
+    if (!this.#wasInDatabase) throw refuseLock(this.#describe(loginError), { cause: loginError });
   }
 
-  #otherDatabase(cause: unknown): Error {
-    return new Error(
-      `your client has left database ${this.#client.database}, and the server refuses another connection (${errorText(cause)}). Put the database and valid credentials in the client's options`,
-      { cause },
-    );
+  #describe(loginError: unknown): string {
+    const { database } = this.#client;
+    return `it has left database ${database}, and the server refuses another connection (${errorText(loginError)}). Give Redlatch a client for database ${database} with valid credentials in its options, which leaves the locks where they are. Or put the other database and valid credentials in the client's options. ${BEFORE_MOVING}`;
   }
 }

@@ -1,15 +1,18 @@
 export {
+  BEFORE_MOVING,
+  describeRefusedDatabase,
+  describeSelect,
+  haveSameKeys,
   isInDatabase,
-  warnOfOtherDatabase,
-  warnOfRefusedDatabase,
-  warnOfZeroInUrl,
 } from "./database.ts";
-export type { Connection, ConnectionEvents, Master, UserClient } from "./driver.ts";
+export type { Connection, ConnectionEvents, LockRequest, Master, UserClient } from "./driver.ts";
 export {
   CLOSING_CAUSES,
   describeAttempt,
   hidePassword,
   notSent,
+  refuseGrant,
+  refuseLock,
   STILL_CONNECTING,
 } from "./errors.ts";
 export { colocate, computeHashSlot } from "./hash-slot.ts";

@@ -1,5 +1,4 @@
 import type { Command } from "@redlatch/core";
-import { vi } from "vitest";
 import type { Connection, ConnectionEvents, Master, UserClient } from "../src/index.ts";
 
 /** A reply that does not come. */
@@ -132,7 +131,6 @@ export function createClient(options: Partial<UserClient> = {}) {
     /** Receives what is sent over the user's own connection. */
     shared: new FakeServer(),
     connections: [] as FakeConnection[],
-    checkDatabase: vi.fn<UserClient["checkDatabase"]>(),
     send: (command: Command): Promise<unknown> => client.shared.send(command),
     connect(events: ConnectionEvents): FakeConnection {
       const connection = new FakeConnection(client.server, events);

@@ -1,6 +1,6 @@
 import { cannotStore, wasRejectedBeforeWriting } from "@redlatch/core/internal";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { isInDatabase, type UserClient, warnOfOtherDatabase } from "../src/index.ts";
+import { isInDatabase, type UserClient } from "../src/index.ts";
 import { IS_IN_DATABASE } from "../src/lua/scripts.generated.ts";
 import { createClient } from "./fake-driver.ts";
 import { peek, useFakeTime } from "./fake-time.ts";
@@ -102,7 +102,7 @@ it("nothing is sent over the connection of a client that has left its database",
   shared.replies = { EVAL: 0 };
   expect(await peek(send())).toMatchObject({
     code: "NOT_SENT",
-    message: expect.stringMatching(/your client has left database 3.*WRONGPASS/),
+    message: expect.stringMatching(/^this client gets no lock: it has left database 3.*WRONGPASS/),
   });
   expect(shared.names).toEqual(["EVAL"]);
   expect(supervisor.isAtMostOnce).toBe(true);
@@ -164,11 +164,4 @@ it("each check of the database uses a new key beside the lock's, and accepts a r
   const [one, two] = client.shared.commands;
   expect(one).toEqual(["EVAL", IS_IN_DATABASE.lua, "1", expect.stringMatching(/^a:./), "3"]);
   expect(two).not.toEqual(one);
-});
-
-it("the warning about select() names the server and the database in which locks stay", () => {
-  warnOfOtherDatabase(createClient({ database: 3 }));
-  expect(console.warn).toHaveBeenCalledExactlyOnceWith(
-    expect.stringMatching(/client of cache:7000 .* select\(\), but its locks stay in database 3 /),
-  );
 });

@@ -31,9 +31,38 @@ it("a connection is not in a database that lacks its key", () => {
   expect(isInDatabase(3)).toBe(0);
 });
 
-it("a connection that cannot select a database is in database 0", () => {
-  node.forbid("SELECT");
+const refuseSelect = (text: string, move: string) =>
+  node.intercept(
+    `if command == 'SELECT' then return {err = '${text}'} end if command == 'MOVE' then return ${move} end`,
+  );
+const DENIED = "{err = 'NOPERM'}";
+
+it("a connection that may neither select nor move counts as being in database 0", () => {
+  refuseSelect("NOPERM", DENIED);
   node.expectNoChange(() => expect(isInDatabase(0)).toBe(1));
   expect(isInDatabase(3)).toBe(0);
   expect(node.dump()).toEqual({ probe: { value: "", remainingMs: 100 } });
+});
+
+it("a connection is not in a database that its ACL denies", () => {
+  refuseSelect("ERR ACL failure in script: No permissions to access database", DENIED);
+  expect(isInDatabase(0)).toBe(0);
+});
+
+it("a connection that cannot select is not in a database to which it can move a key", () => {
+  refuseSelect("NOPERM", "1");
+  expect(isInDatabase(0)).toBe(0);
+});
+
+it("a connection that cannot select is in the database that MOVE calls the same", () => {
+  refuseSelect("NOPERM", "{err = 'ERR source and destination objects are the same'}");
+  node.expectNoChange(() => expect(isInDatabase(3)).toBe(1));
+});
+
+it("a connection meets another one only if it finds that one's mark, which it then deletes", () => {
+  const meet = (mark: string) => node.run(scripts.MEET, ["probe"], mark);
+  expect([meet(":own"), meet(":own")]).toEqual([0, 0]);
+  expect(node.dump()).toEqual({ probe: { value: ":own", remainingMs: scripts.MARK_TTL_MS } });
+  expect(meet(":user")).toBe(1);
+  expect(node.dump()).toEqual({});
 });

@@ -172,7 +172,6 @@ const NO_CLIENT = {
   isInCluster: false,
   isReady: false,
   adviceIfClosed: "use the node only before node.close()",
-  checkDatabase() {},
   send: () => Promise.reject(new Error("there is no connection to fall back on")),
 } satisfies Partial<UserClient>;
 

@@ -88,8 +88,9 @@ export interface Driver extends IoredisClient {
    * that connection keeps the process alive until it closes, and has the default keep-alive of ioredis 5.
    */
   readonly subscriber?: { getInstance?(): Driver | null };
-  /** Undocumented, so only supervise.ts reads it. Without it there is no warning about `select()`. */
+  /** Undocumented, so only database.ts reads these two. Without them a `select()` before the first node is missed. */
   readonly condition?: { readonly select?: number } | null;
+  readonly prevCondition?: { readonly select?: number } | null;
   duplicate(options: object): Driver;
   /** The signature of a Cluster. */
   duplicate(startupNodes: readonly Endpoint[], options: object): Driver;

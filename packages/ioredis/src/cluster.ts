@@ -1,13 +1,8 @@
-import {
-  type Connection,
-  computeHashSlot,
-  type Master,
-  warnOfRefusedDatabase,
-} from "@redlatch/connection";
+import { type Connection, computeHashSlot, type Master } from "@redlatch/connection";
 import type { Command } from "@redlatch/core";
-import { hasNoDatabases, isSelectRefused, markConnectionLost } from "@redlatch/core/internal";
+import { markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
-import type { Driver, DriverError } from "./client.ts";
+import type { Driver } from "./client.ts";
 import { passKeepAliveToSubscriber } from "./sockets/keep-alive.ts";
 import { unrefSubscriber } from "./sockets/unref.ts";
 
@@ -34,23 +29,6 @@ export function routeCluster(
       passKeepAliveToSubscriber(cluster);
     },
   };
-}
-
-/**
- * Warns if a Cluster goes on in database 0 because a server has refused its database.
- *
- * @param name - That of the user's client. A duplicate may have other start-up nodes, and so another name.
- */
-export function watchDatabase(cluster: Driver, name: string): void {
-  const database = cluster.options.redisOptions?.db;
-  if (!database) return;
-  const warnIfRefused = (error: DriverError): void => {
-    // If the Cluster has no databases, all its clients lock in database 0.
-    if (isSelectRefused(error) && !hasNoDatabases(error))
-      warnOfRefusedDatabase(name, database, error);
-  };
-  // Before 5.11.1, ioredis does not pass these errors on as "node error".
-  cluster.on("+node", (node) => node.on("error", warnIfRefused));
 }
 
 const send = (driver: Driver, command: Command): Promise<unknown> =>

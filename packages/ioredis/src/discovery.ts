@@ -1,14 +1,13 @@
 import { after, type Connection, type ConnectionEvents, SILENCE_MS } from "@redlatch/connection";
 import type { Address, Driver } from "./client.ts";
-import { watchDatabase } from "./cluster.ts";
 import { connect } from "./connection.ts";
+import type { RefusedDatabase } from "./database.ts";
 import {
   duplicateBehindSentinels,
   duplicateCluster,
   duplicateClusterFromKnownNodes,
   duplicateServer,
 } from "./duplicate.ts";
-import { nodeName } from "./name.ts";
 
 export type Connect = (events: ConnectionEvents) => Connection;
 
@@ -16,10 +15,10 @@ export type Connect = (events: ConnectionEvents) => Connection;
 const STUCK_MS = SILENCE_MS / 2;
 
 /** Returns the function that opens the connections of a client. */
-export function createConnect(client: Driver): Connect {
+export function createConnect(client: Driver, refusedDatabase?: RefusedDatabase): Connect {
   const { sentinels } = client.options;
   if (!client.isCluster && !sentinels) return (events) => connect(duplicateServer(client), events);
-  const discovery = new Discovery(client);
+  const discovery = new Discovery(client, refusedDatabase);
   return (events) => discovery.connect(events);
 }
 
@@ -30,10 +29,12 @@ export function createConnect(client: Driver): Connect {
  */
 class Discovery {
   readonly #client: Driver;
+  readonly #refusedDatabase: RefusedDatabase | undefined;
   #route = 0;
 
-  constructor(client: Driver) {
+  constructor(client: Driver, refusedDatabase: RefusedDatabase | undefined) {
     this.#client = client;
+    this.#refusedDatabase = refusedDatabase;
   }
 
   /** If the first attempt fails although the user's client works, a second one follows at once. */
@@ -72,7 +73,7 @@ class Discovery {
     };
     const cancelTimer = after(STUCK_MS, leaveRoute);
     const driver = duplicateForRoute(this.#client, route);
-    if (driver.isCluster) watchDatabase(driver, nodeName(this.#client));
+    this.#refusedDatabase?.watch(driver);
     const connection = connect(driver, {
       onMessage,
       onReady: () => {

@@ -49,6 +49,9 @@ export interface IoredisNodeOptions {
  * The adapter listens to the client's `error` event, so ioredis no longer prints "Unhandled error event". The errors
  * become the causes of failed votes. Your own listeners are still called.
  *
+ * While the client has left its database with `select()`, or a Cluster refuses the one in `redisOptions.db`, calls for a
+ * new lock throw a TypeError. Held leases can still be extended and released.
+ *
  * @param client - One client for each master. All processes need the same `keyPrefix` and `db`.
  * @throws TypeError if `client` is not an ioredis client, reads from a replica, or has a URL with credentials as its
  * host or path.

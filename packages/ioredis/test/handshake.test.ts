@@ -1,9 +1,8 @@
 import { inspect } from "node:util";
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import {
   createNode,
   FakeClient,
-  FakeCluster,
   listNames,
   type Options,
   open,
@@ -116,20 +115,4 @@ it("a connection that the server closes without an error is reported with a ques
   expect(await peek(reply)).toMatchObject({
     message: expect.stringMatching(/closed unexpectedly.*TLS/),
   });
-});
-
-it("a refused database causes one warning, although a later connection has other start-up nodes", () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  const client = new FakeCluster({ redisOptions: { db: 2 } });
-  client.addMaster("127.0.0.1", 2);
-  const refusal = replyError("ERR DB index is out of range");
-  const { own } = createNode(client);
-  own.addMaster().emit("error", refusal);
-  const duplicate = client.duplicate.bind(client);
-  client.duplicate = (startupNodes, options) => Object.assign(duplicate(options), { startupNodes });
-  own.fail(new Error("Connection is closed."));
-  const next = client.duplicates[1]!;
-  expect(next.startupNodes).toMatchObject([{ port: 2 }]);
-  next.addMaster("127.0.0.1", 2).emit("error", refusal);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining("cluster:127.0.0.1:1 cannot select")]]);
 });

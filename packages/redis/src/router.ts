@@ -6,12 +6,14 @@ import {
   OPEN_TIMEOUT_MS,
   perRequest,
   type Replication,
+  refuseLock,
   STILL_CONNECTING,
   Subscriber,
   type Supervisor,
 } from "@redlatch/connection";
 import type { Command, SendOptions } from "@redlatch/core";
 import { errorFields, isNotSent, isRedirection, removePassword } from "@redlatch/core/internal";
+import { CACHE_REFUSAL, hasCache } from "./cache.ts";
 import {
   borrowClient,
   type Client,
@@ -95,6 +97,7 @@ export class Router {
     const master =
       this.#findMaster(options.key) ?? (await this.#waitForMaster(options.key, options.signal));
     if (!master) throw notSent(name, driver, this.#cause);
+    if (options.acquisition && hasCache(master)) throw refuseLock(CACHE_REFUSAL);
     this.#lastUsed = getSupervisor(master, this.#replication, driver);
     try {
       return await this.#lastUsed.send(command, options, name);

@@ -29,7 +29,7 @@ beforeEach(async () => {
   await server.flush();
 });
 
-describe.each(drivers)("a client of $driver", ({ BasicClientSideCache, createClient }) => {
+describe.each(drivers)("a client of $driver", ({ createClient }) => {
   type Options = NonNullable<Parameters<typeof createClient>[0]>;
   const make = (port = server.port, options: Options = {}) => {
     const socket = { host: "127.0.0.1", port, ...soon };
@@ -113,17 +113,6 @@ describe.each(drivers)("a client of $driver", ({ BasicClientSideCache, createCli
     expect(await outcome(send(node, ["GET", "a"]), 20)).toMatchObject({
       message: expect.stringContaining("call client.connect() first"),
     });
-  });
-
-  it("subscriptions leave the client's own cache as it is", async () => {
-    const clientSideCache = new BasicClientSideCache();
-    const { client, node } = await makeReady(server.port, { RESP: 3, clientSideCache });
-    await client.get("cached");
-    const end = await node.subscribe?.("a", () => {});
-    await end?.();
-    await server.command("CONFIG", "RESETSTAT");
-    await client.get("cached");
-    expect(String(await server.command("INFO", "commandstats"))).not.toContain("cmdstat_get:");
   });
 
   it("the listeners keep a lost connection from ending the process, and leave the user's listeners alone", async () => {

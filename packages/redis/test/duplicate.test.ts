@@ -80,3 +80,11 @@ it("a subscription hears its own channel, and ends on the connection while other
   await end();
   expect(subscriber.channels).toEqual(["stays"]);
 });
+
+it("a new connection follows a handover, at which node-redis replaces the socket object", async () => {
+  const { client, node, own } = await createNode();
+  client.options["socket"] = { host: "127.0.0.2", port: 2 };
+  own.fail(new Error("Socket closed unexpectedly"));
+  await peek(sendScript(node));
+  expect(client.duplicates.at(-1)?.options["socket"]).toMatchObject({ host: "127.0.0.2", port: 2 });
+});

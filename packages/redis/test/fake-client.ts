@@ -81,10 +81,6 @@ export class FakeClient extends FakeDriver {
     return this.sendCommand(["SELECT", `${database}`]);
   }
 
-  SELECT(database: number): Promise<unknown> {
-    return this.sendCommand(["SELECT", `${database}`]);
-  }
-
   async subscribe(channel: string, listener: () => void): Promise<void> {
     this.#listeners.set(channel, listener);
   }

@@ -89,7 +89,15 @@ describe.each(drivers)("the name of a node over $driver", (driver) => {
     const names = ["a:7000", "a:7001", "[::1]:7000", "b"];
     const nodes = shareSocket(names.map((name) => `redis://user:secret@${name}`));
     expect(() => new Redlock(nodes)).not.toThrow();
-    expect(nodes.map(({ name }) => name)).toEqual(names);
+    expect(nodes.map(({ name }) => name)).toEqual(["a:7000", "a:7001", "[::1]:7000", "b:7000"]);
+  });
+
+  it("clients whose URLs have no port are named after the ports of their sockets", () => {
+    const nodes = [6379, 7000, 7001].map((port) =>
+      nodeRedisNode(createClient({ url: "redis://a", socket: { port } })),
+    );
+    expect(nodes.map(({ name }) => name)).toEqual(["a", "a:7000", "a:7001"]);
+    expect(() => new Redlock(nodes)).not.toThrow();
   });
 
   it("two databases of one server are refused if their clients share a socket object", () => {

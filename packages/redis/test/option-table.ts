@@ -55,7 +55,7 @@ export const CLIENT_OPTIONS: Table<redis6.RedisClientOptions, redis5.RedisClient
   commandOptions: overridden(commandOptions),
   commandsQueueMaxLength: overridden(8),
   disableOfflineQueue: overridden(false),
-  clientSideCache: overridden({ maxEntries: 1 }),
+  clientSideCache: seeTest("adapters/client-side-cache"),
   emitInvalidate: overridden(true),
 
   // These have no effect on `sendCommand`.
@@ -98,7 +98,7 @@ export const POOL_OPTIONS: Table<PoolOptions<typeof redis6>, PoolOptions<typeof 
   maximum: ofDriver(1),
   acquireTimeout: ofDriver(0),
   cleanupDelay: ofDriver(1),
-  clientSideCache: ofDriver({ maxEntries: 1 }),
+  clientSideCache: seeTest("adapters/client-side-cache"),
   unstableResp3Modules: ofDriver(true),
 };
 
@@ -106,7 +106,7 @@ export const POOL_OPTIONS: Table<PoolOptions<typeof redis6>, PoolOptions<typeof 
 const COMMON_OPTIONS = {
   RESP: ofDriver(2),
   commandOptions: ofDriver(commandOptions),
-  clientSideCache: ofDriver({ maxEntries: 1 }),
+  clientSideCache: seeTest("adapters/client-side-cache"),
   keyPrefix: seeTest("adapters/wrong-client"),
   nodeAddressMap: ofDriver({ "192.0.2.1:1": { host: "127.0.0.1", port: 1 } }),
   modules: ofDriver({}),

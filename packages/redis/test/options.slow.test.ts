@@ -35,7 +35,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([watched?.stop(), cluster?.stop()]));
 
-/** Caches and tracking need it. */
+/** Tracking needs it. */
 const RESP = 3;
 /** More than `commandsQueueMaxLength` in the table. */
 const RESOURCES = Array.from({ length: 10 }, (_, index) => `resource ${index}`);
@@ -119,7 +119,7 @@ describe.each(drivers)("$driver", (driver) => {
     },
   );
 
-  it.each(listTrials(CLUSTER_OPTIONS, ["RESP", "clientSideCache"]))(
+  it.each(listTrials(CLUSTER_OPTIONS, ["RESP"]))(
     "locks work over a cluster with unusual values: $title",
     async (trial) => {
       const server = cluster.servers[0] as RealServer;
@@ -130,7 +130,7 @@ describe.each(drivers)("$driver", (driver) => {
     },
   );
 
-  it.each(listTrials(SENTINEL_OPTIONS, ["RESP", "clientSideCache"]))(
+  it.each(listTrials(SENTINEL_OPTIONS, ["RESP"]))(
     "locks work over a sentinel with unusual values: $title",
     async (trial) => {
       const sentinelRootNodes = [{ host: "127.0.0.1", port: watched.sentinel.port }];

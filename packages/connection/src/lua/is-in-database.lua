@@ -8,7 +8,14 @@ local key = KEYS[1]
 local database = ARGV[1]
 
 redis.call('SET', key, '', 'PX', 100)
--- A connection that cannot select a database is in database 0.
-local isRefused = redis.pcall('SELECT', database).err
-if isRefused and database ~= '0' then return 0 end
-return redis.call('DEL', key)
+local refusal = redis.pcall('SELECT', database).err
+if not refusal then return redis.call('DEL', key) end
+-- Valkey's ACL denies that database, but has allowed the SET.
+if string.find(refusal, 'to access database', 1, true) then return 0 end
+
+-- The connection may have selected a database before its user lost SELECT. MOVE refuses the current one.
+local moved = redis.pcall('MOVE', key, database)
+if type(moved) == 'number' then return 0 end
+-- If MOVE is denied as well, assume that the connection has never left database 0.
+if database == '0' or string.find(moved.err, 'are the same', 1, true) then return redis.call('DEL', key) end
+return 0

@@ -5,14 +5,31 @@ type Script = { readonly sha: string; readonly lua: string };
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
 const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
+export const MARK_TTL_MS = 2000;
+
 export const IS_IN_DATABASE: Script = /* @__PURE__ */ script(
-  "9be631201396c086c90c8a0f93ba839d0a1310ea",
+  "74728bc77b78cbffca58324e9ff49ea1e056b657",
   `local key = KEYS[1]
 local database = ARGV[1]
 redis.call('SET', key, '', 'PX', 100)
-local isRefused = redis.pcall('SELECT', database).err
-if isRefused and database ~= '0' then return 0 end
-return redis.call('DEL', key)
+local refusal = redis.pcall('SELECT', database).err
+if not refusal then return redis.call('DEL', key) end
+if string.find(refusal, 'to access database', 1, true) then return 0 end
+local moved = redis.pcall('MOVE', key, database)
+if type(moved) == 'number' then return 0 end
+if database == '0' or string.find(moved.err, 'are the same', 1, true) then return redis.call('DEL', key) end
+return 0
+`,
+);
+
+export const MEET: Script = /* @__PURE__ */ script(
+  "86f895c3c4bcd4db8b575f6cc2423e336b20b40d",
+  `local key = KEYS[1]
+local mark = ARGV[1]
+local found = redis.call('GET', key)
+if found and found ~= mark then return redis.call('DEL', key) end
+redis.call('SET', key, mark, 'PX', 2000)
+return 0
 `,
 );
 

@@ -1,9 +1,9 @@
-import { isCrossSlot, isForbidden } from "../base/error-kinds.ts";
+import { isClientRefused, isCrossSlot, isForbidden } from "../base/error-kinds.ts";
 import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { RedlockEvents } from "../base/events.ts";
 import type { Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
-import { unsupportedError } from "../nodes/run-script.ts";
+import { refusedClientError, unsupportedError } from "../nodes/run-script.ts";
 import type { Primitive } from "../quorum/primitive.ts";
 import { type FailedAttempt, findBlockingVote } from "./failed-attempt.ts";
 
@@ -40,6 +40,8 @@ export function throwIfUnsupported(
   settings: Settings,
   failure: FailedAttempt,
 ): void {
+  const refusal = findBlockingVote(failure, ({ cause }) => isClientRefused(cause));
+  if (refusal) throw refusedClientError(refusal);
   // Every node supports a plain lock, so an ACL that forbids one is an outage like any other.
   const feature = primitive.label ?? (settings.fencing ? "fencing" : undefined);
   const vote = findBlockingVote(

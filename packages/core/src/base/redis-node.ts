@@ -17,7 +17,7 @@ export interface SendOptions {
    * so a spread copy of the options does not contain it.
    */
   readonly signal: AbortSignal;
-  /** Present if the command asks for a lock. Only drivers whose client reads from replicas need it. */
+  /** Present if the command asks for a lock. Only drivers that check or prepare their client need it. */
   readonly acquisition?: Acquisition | undefined;
 }
 
@@ -27,6 +27,8 @@ export interface Acquisition {
   startsWork(reply: unknown): boolean;
   /** How much longer the core waits for the reply at least, in milliseconds. Negative once that time has passed. */
   leftMs(): number;
+  /** True if the command only extends a lock that is held already, as `extendByOwner` does. */
+  readonly isExtension?: boolean | undefined;
 }
 
 /**

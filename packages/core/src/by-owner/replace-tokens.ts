@@ -25,7 +25,10 @@ export function replaceTokens(call: OwnerCall, tokensToUnify: readonly string[] 
   const command = buildCommand(call, tokensToUnify);
   const timeoutMs = shortestTimeoutMs(nodeGroup.nodes, settings);
   // The owner's work may follow, so a driver has to prepare its client's reads as for a new lock.
-  const acquisition = describeAcquisition(settings.clock, timeoutMs, () => true);
+  const acquisition = {
+    ...describeAcquisition(settings.clock, timeoutMs, () => true),
+    isExtension: true,
+  };
   const servers = new SeparateServers(nodeGroup);
 
   const send: SendToNode = (node, index, onVote, options) => {

@@ -1,11 +1,6 @@
 import { Redlock } from "@redlatch/core";
 import { type NodeRedisClient, nodeRedisNode } from "@redlatch/redis";
-import {
-  PRE_SHARED_KEY,
-  type RealServer,
-  startForwarder,
-  startServers,
-} from "@redlatch/test-servers";
+import { PRE_SHARED_KEY, startForwarder, startServers } from "@redlatch/test-servers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { closing, drivers } from "../../../../packages/redis/test/drivers.ts";
 import { asApp, collectWarnings, startServer } from "./clients.ts";
@@ -14,36 +9,22 @@ import { asApp, collectWarnings, startServer } from "./clients.ts";
 
 interface Client extends NodeRedisClient {
   destroy(): void;
-  ping(): Promise<unknown>;
-  subscribe(channel: string, listener: () => void): Promise<unknown>;
 }
 
 /** A timeout on a busy machine would add a warning. */
 const PATIENT = { ttlMs: 30_000, nodeTimeoutMs: 10_000 };
 
 const ZERO_IN_URL =
-  /in its URL \(\/0\).* locks stay in database 0 .* moves the locks, so stop all processes/;
+  /gets no lock: it has database 0 in its URL .* leaves the locks where they are.* moves the locks, so stop all/;
+const OTHER_SERVER = /socket object .* leaves the locks where they are.* moves the locks, so stop/;
 
-/** Takes three locks, and keeps them. Returns when the client has the answers to all checks of its database. */
-async function lockThrice(client: Client, { connectsFirst = false, subscribes = false } = {}) {
-  closing(client);
-  if (connectsFirst) await client.connect();
+function createRedlock(client: NodeRedisClient): Redlock {
   const redlock = new Redlock([nodeRedisNode(client)], PATIENT);
-  if (!connectsFirst) await client.connect();
-  if (subscribes) await client.subscribe("news", () => {});
-  for (const resource of ["a", "b", "c"]) await redlock.acquire(resource);
-  await client.ping();
+  redlock.on("nodeFailed", () => {});
+  return redlock;
 }
 
-/** Counts the EVAL commands that the server has run or rejected. */
-async function countEvals(server: RealServer): Promise<number> {
-  const stats = `${await server.command("INFO", "commandstats")}`;
-  const [, run = 0, rejected = 0] =
-    /cmdstat_eval:calls=(\d+).*rejected_calls=(\d+)/.exec(stats) ?? [];
-  return Number(run) + Number(rejected);
-}
-
-describe.each(drivers)("$driver", ({ createClient }) => {
+describe.each(drivers)("$driver", ({ createClient, createClientPool }) => {
   it.each(["redis", "rediss"])(
     "a lock is on all three servers if their clients have %s: URLs and share a socket object",
     async (scheme) => {
@@ -70,56 +51,66 @@ describe.each(drivers)("$driver", ({ createClient }) => {
     ["the database option", true, (url: string) => createClient({ url, database: 3 })],
     ["duplicate()", false, (url: string) => createClient({ url }).duplicate({ database: 3 })],
   ])(
-    "/0 in the URL beside %s moves no lock, and warns once (connected first: %s)",
+    "/0 in the URL beside %s gets no lock (connected first: %s)",
     async (_, connectsFirst, create) => {
-      const [server, warnings] = [await startServer(), collectWarnings()];
-      const client = create(`${asApp(server)}/0`);
-      await lockThrice(client, { connectsFirst });
-      expect(await client.clientInfo()).toMatchObject({ db: 3 });
-      expect(await server.command("EXISTS", "lock:a", "lock:b", "lock:c")).toBe(3);
-      expect(warnings).toEqual([expect.stringMatching(ZERO_IN_URL)]);
-      expect(warnings[0]).toContain(`the client of ${server.host}:${server.port} has`);
+      const server = await startServer();
+      const client = closing(create(`${asApp(server)}/0`));
+      if (connectsFirst) await client.connect();
+      const redlock = createRedlock(client);
+      if (!connectsFirst) client.connect();
+      for (const _ of [1, 2]) await expect(redlock.acquire("a")).rejects.toThrow(ZERO_IN_URL);
+      await expect.poll(() => server.command("EXISTS", "lock:a")).toBe(0);
     },
   );
 
-  it("the warning about /0 in the URL also names select(), and is not repeated after it", async () => {
-    const [server, warnings] = [await startServer(), collectWarnings()];
-    const client = createClient({ url: `${server.url}/0`, database: 3 });
-    await lockThrice(client);
-    expect(warnings).toEqual([expect.stringMatching(ZERO_IN_URL)]);
-    await client.select(4);
-    await new Redlock([nodeRedisNode(client)], PATIENT).acquire("d");
-    await client.ping();
-    expect(warnings).toEqual([expect.stringContaining("select()")]);
+  it("a pool with /0 in the URL beside the database option gets no lock", async () => {
+    const server = await startServer();
+    const pool = closing(createClientPool({ url: `${server.url}/0`, database: 3 }));
+    await pool.connect();
+    await expect(createRedlock(pool).acquire("a")).rejects.toThrow(ZERO_IN_URL);
   });
+
+  it.each([
+    ["its address", (port: number) => ({ socket: { host: "127.0.0.1", port } })],
+    ["the port of its URL", (port: number) => ({ url: "redis://127.0.0.1", socket: { port } })],
+  ])("locks stay if duplicate() later changes a socket object with %s", async (_, options) => {
+    const [server, other] = [await startServer(), await startServer()];
+    const client = closing(createClient(options(server.port)));
+    const redlock = createRedlock(client);
+    client.duplicate({ url: other.url });
+    await client.connect();
+    await redlock.acquire("a");
+    await server.command("CLIENT", "KILL", "TYPE", "normal");
+    await redlock.acquire("b");
+    await createRedlock(client).acquire("c");
+    expect(await server.command("EXISTS", "lock:a", "lock:b", "lock:c")).toBe(3);
+    expect(nodeRedisNode(client).name).toBe(`127.0.0.1:${server.port}`);
+  });
+
+  it.each([
+    ["a client", (socket: object) => createClient({ socket })],
+    ["a client with a URL", (socket: object) => createClient({ url: "redis://127.0.0.1", socket })],
+    ["a pool", (socket: object) => createClientPool({ socket })],
+  ])(
+    "%s gets no lock if its socket object has changed before its node was made",
+    async (_, create) => {
+      const [server, other] = [await startServer(), await startServer()];
+      const socket = { host: "127.0.0.1", port: server.port };
+      const client = closing<Client>(create(socket) as never);
+      await client.connect();
+      createClient({ url: other.url, socket });
+      await expect(createRedlock(client).acquire("a")).rejects.toThrow(OTHER_SERVER);
+      await expect.poll(() => other.command("EXISTS", "lock:a")).toBe(0);
+    },
+  );
 
   it("without the /0, locks are in the database of the option, and nothing warns", async () => {
     const [server, warnings] = [await startServer(), collectWarnings()];
     const client = createClient({ url: server.url, database: 3 });
-    await lockThrice(client);
+    const redlock = createRedlock(closing(client));
+    await client.connect();
+    for (const resource of ["a", "b", "c"]) await redlock.acquire(resource);
     expect(await client.exists(["lock:a", "lock:b", "lock:c"])).toBe(3);
     expect(warnings).toEqual([]);
   });
-
-  it.each([
-    ["may use every command", [], false],
-    ["lacks +select", ["-select"], false],
-    ["has subscriptions", [], true],
-  ])(
-    "/0 in the URL of a client that %s costs one check, and causes no warning",
-    async (_, rules, subscribes) => {
-      const [server, warnings] = [await startServer(), collectWarnings()];
-      await server.command("ACL", "SETUSER", "app", ...rules);
-      async function countEvalsWith(path: string): Promise<number> {
-        await server.command("FLUSHALL");
-        await server.command("SCRIPT", "FLUSH");
-        await server.command("CONFIG", "RESETSTAT");
-        const client = createClient({ url: asApp(server) + path, RESP: 2 });
-        await lockThrice(client, { subscribes });
-        return countEvals(server);
-      }
-      expect((await countEvalsWith("/0")) - (await countEvalsWith(""))).toBe(1);
-      expect(warnings).toEqual([]);
-    },
-  );
 });

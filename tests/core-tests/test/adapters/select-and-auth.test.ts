@@ -1,6 +1,6 @@
 import { ReadWriteLock, Redlock } from "@redlatch/core";
 import { nodeRedisNode } from "@redlatch/redis";
-import { outcome } from "@redlatch/test-servers";
+import { outcome, requireProgram, startServers } from "@redlatch/test-servers";
 import { describe, expect, it } from "vitest";
 import * as redis from "../../../../packages/redis/test/drivers.ts";
 import { adapters, asApp, collectWarnings, send, startServer } from "./clients.ts";
@@ -9,32 +9,6 @@ import { adapters, asApp, collectWarnings, send, startServer } from "./clients.t
 const PATIENT = { ttlMs: 30_000, nodeTimeoutMs: 10_000 };
 
 describe.each(adapters)("$driver", ({ open }) => {
-  it.each(["before", "after"])(
-    "select() %s the first command moves no lock, and warns once",
-    async (when) => {
-      const [server, warnings] = [await startServer(), collectWarnings()];
-      const client = open(server.url);
-      await client.ready;
-      if (when === "after") await send(client.createNode(), ["GET", "n"]);
-      await client.select(3);
-      for (const _ of [1, 2]) await send(client.createNode(), ["INCR", "n"]);
-      await client.call("PING");
-      expect(await server.command("GET", "n")).toBe("2");
-      await expect.poll(() => warnings).toEqual([expect.stringContaining("stay in database 0")]);
-      expect(await client.call("GET", "n")).toBeNull();
-    },
-  );
-
-  it("a client that has returned to the database of its URL causes no warning", async () => {
-    const [server, warnings] = [await startServer(), collectWarnings()];
-    const client = open(`${server.url}/2`);
-    const node = client.createNode();
-    for (const database of [3, 2]) await client.select(database);
-    await send(node, ["GET", "a"]);
-    expect(await client.call("DBSIZE")).toBe(0);
-    expect(warnings).toEqual([]);
-  });
-
   /** Only the user's connection has the new password, and the server has closed the others. */
   async function rotate(...login: [string, ...string[]]) {
     const server = await startServer();
@@ -72,6 +46,24 @@ describe.each(adapters)("$driver", ({ open }) => {
     for (const key of ["a", "b"])
       await expect(send(node, ["SET", key, "1"])).rejects.toThrow("has left database 2");
     expect(await client.call("GET", "b")).toBeNull();
+  });
+
+  it.each([
+    ["may use only that database", "db=1"],
+    ["may no longer select", "-select"],
+  ])("the user's connection does not stand in from database 1 if its user %s", async (_, rule) => {
+    await using pool = await startServers(1, { program: requireProgram("valkey") });
+    const server = pool.servers[0]!;
+    await server.command("ACL", "SETUSER", "app", "on", ">old", "~*", "&*", "+@all", rule);
+    const client = open(server.url, true);
+    await client.ready;
+    await client.select(1);
+    await client.call("AUTH", "app", "old");
+    await server.command("ACL", "SETUSER", "default", "off");
+    const redlock = new Redlock([client.createNode()], PATIENT);
+    redlock.on("nodeFailed", () => {});
+    await expect(redlock.acquire("a")).rejects.toThrow("it has left database 0");
+    expect(await client.call("EXISTS", "lock:a")).toBe(0);
   });
 
   it.each(["off", "-@all"])(

@@ -1,8 +1,8 @@
-import { isForbidden } from "../../base/error-kinds.ts";
+import { isClientRefused, isForbidden } from "../../base/error-kinds.ts";
 import { LeaseLostError, type QuorumUnreachableError, withUsualCauses } from "../../base/errors.ts";
 import { deadlineAfter, remainingMs } from "../../base/validity.ts";
 import { COUNTER_ELECTION_CAMPAIGN, COUNTER_ELECTION_RESIGN } from "../../lua/scripts.generated.ts";
-import { unsupportedError } from "../../nodes/run-script.ts";
+import { refusedClientError, unsupportedError } from "../../nodes/run-script.ts";
 import { type Instant, readClocks } from "../../runtime/clock.ts";
 import type { LeaderTerm } from "../base-election.ts";
 import type { LeaderHealth } from "../leader-health.ts";
@@ -157,9 +157,16 @@ export class CounterTerm implements LeaderTerm {
     } catch (error) {
       this.#failure = error as QuorumUnreachableError;
       const [vote] = this.#failure.votes;
-      if (isFirst && vote?.outcome === "failed" && isForbidden(vote.cause))
+      if (vote?.outcome === "failed" && isClientRefused(vote.cause)) {
+        // The campaign may have won, and would keep the other candidates out for a term.
+        await this.#resign();
+        this.#reject(refusedClientError(vote));
+        this.#lose("not won: the adapter refuses its client");
+      } else if (isFirst && vote?.outcome === "failed" && isForbidden(vote.cause)) {
         this.#reject(unsupportedError("CounterElection", vote));
-      else this.#report(error);
+      } else {
+        this.#report(error);
+      }
       if (isFirst) this.#lose("not won: the node has not answered");
     }
   }

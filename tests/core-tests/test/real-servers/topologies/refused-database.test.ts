@@ -51,21 +51,27 @@ describe.each([...drivers, { driver: "iovalkey", ...iovalkey }])("$driver", ({ C
     );
 
   it.each([
-    ["no-select", 2, /\(NOPERM .*'select' command\)/],
-    ["only-0", 2, /\(NOPERM No permissions to access database\)/],
-    ["all", 4, /\(ERR DB index is out of range\)/],
+    ["no-select", 2, /'select' command\)/],
+    ["only-0", 2, /\(No permissions to access database\)/],
+    ["all", 4, /\(DB index is out of range\)/],
   ])(
-    "a Cluster that refuses the user %s database %i locks in database 0, and warns once",
+    "a Cluster that refuses the user %s database %i gets no lock",
     async (username, db, refusal) => {
-      const warnings = collectWarnings();
-      const first = valkey.servers[0]!;
-      for (const _ of [1, 2])
-        expect(await lockOnBothMasters(open(first, asUser(username, db)))).toHaveLength(2);
-      expect(warnings).toEqual([expect.stringMatching(refusal)]);
-      expect(warnings[0]).toContain(`cluster:${first.host}:${first.port} cannot select database`);
-      expect(warnings[0]).toContain(`are in database 0 and do not exclude locks in database ${db}`);
-      expect(warnings[0]).toMatch(/allow \+select.* stop all processes that use them first$/);
-      expect(warnings[0]).not.toContain("s3cret");
+      for (const enableReadyCheck of [true, false]) {
+        const redlock = open(valkey.servers[0]!, { ...asUser(username, db), enableReadyCheck });
+        for (const resource of ["a", "b"]) {
+          const error = await redlock.acquire(resource).catch((error) => error);
+          expect(error).toBeInstanceOf(TypeError);
+          expect(error.message).toMatch(refusal);
+          expect(error.message).toContain(`gets no lock: it cannot select database ${db}`);
+          expect(error.message).toMatch(
+            /leaves the locks.*allow the user \+select.* stop all processes/,
+          );
+          expect(error.message).not.toContain("s3cret");
+        }
+      }
+      for (const server of valkey.servers)
+        await expect.poll(() => server.command("KEYS", "lock:?")).toEqual([]);
     },
   );
 

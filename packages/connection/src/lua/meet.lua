@@ -1,0 +1,16 @@
+-- Two connections run this script to find out whether they have the same keys. If they do, the second one finds the
+-- mark of the first, so they can run it concurrently.
+--
+-- KEYS:  an unused key.
+-- ARGV:  the mark of this connection.
+-- Reply: 1 if the key had the other connection's mark, otherwise 0.
+local key = KEYS[1]
+local mark = ARGV[1]
+
+--- @export
+local MARK_TTL_MS = 2000
+
+local found = redis.call('GET', key)
+if found and found ~= mark then return redis.call('DEL', key) end
+redis.call('SET', key, mark, 'PX', MARK_TTL_MS)
+return 0

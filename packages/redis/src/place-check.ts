@@ -1,0 +1,167 @@
+import {
+  after,
+  GRACE_MS,
+  haveSameKeys,
+  isWorkerd,
+  type LockRequest,
+  refuseGrant,
+  refuseLock,
+} from "@redlatch/connection";
+import type { Command } from "@redlatch/core";
+import { isInSubscriberMode, looksLikeServerError, mayBeForbidden } from "@redlatch/core/internal";
+import { type Client, PLAIN_REPLY } from "./client.ts";
+import { compareOrigin, describeMismatch, type Origin } from "./origin.ts";
+import { watchCommands } from "./watch-commands.ts";
+
+/** One question to the server, over the user's connection and ours. */
+interface Question {
+  /** Resolves when it is answered or has failed. */
+  readonly end: Promise<void>;
+  /** Whether grants wait for it. They stop once the user's connection has taken too long. */
+  isAwaited: boolean;
+}
+
+const IN_TRANSACTION = new Error("the client is in a transaction");
+
+/**
+ * Refuses locks while a client is in another database, or on another server, than its duplicates. node-redis shows
+ * neither, so this asks the server if they may differ. The question travels beside the first lock.
+ */
+export class PlaceCheck {
+  readonly #client: Client;
+  readonly #origin: Origin;
+  /** What is known so far. It decides while the client cannot answer. */
+  #isElsewhere: boolean;
+  /** Whether the client may have moved since the last question. */
+  #isDue: boolean;
+  #question: Question | undefined;
+  /** Why the server would also reject the next question. */
+  #rejection: unknown;
+  #isInTransaction = false;
+
+  /** @param isLent - Whether the client belongs to a pool, whose tasks may borrow it for another database. */
+  constructor(client: Client, { isLent }: { isLent: boolean }) {
+    this.#client = client;
+    this.#origin = compareOrigin(client);
+    const matches = Object.values(this.#origin);
+    this.#isElsewhere = matches.includes("other");
+    const mayHaveSelected = client.isOpen && !isLent;
+    this.#isDue = mayHaveSelected || matches.some((match) => match !== "same");
+    watchCommands(client, {
+      onSelect: (database, reply) => {
+        if (!isLent) this.#noteSelect(database, reply);
+      },
+      onTransaction: (isOpen) => {
+        this.#isInTransaction = isOpen;
+      },
+    });
+    client.on("reconnecting", () => {
+      this.#isInTransaction = false;
+    });
+  }
+
+  /** Whether a command on the user's connection would become part of the user's transaction. */
+  get isInTransaction(): boolean {
+    return this.#isInTransaction;
+  }
+
+  guardLock(request: LockRequest): Promise<unknown> {
+    // A refusal is checked again in the background, because `reset()` ends it without a sign.
+    const isWanted = this.#isDue || (this.#isElsewhere && !this.#question);
+    if (isWanted && this.#canAsk()) this.#ask(request);
+    const question = this.#question;
+    if (question?.isAwaited) return this.#sendBeside(question, request);
+    return this.#isElsewhere ? Promise.reject(refuseLock(this.#describe())) : request.send();
+  }
+
+  async #sendBeside(question: Question, { send, acquisition }: LockRequest): Promise<unknown> {
+    const reply = await send();
+    if (question.isAwaited) {
+      await waitAtMost(question.end, Math.min(GRACE_MS, acquisition.leftMs() / 2));
+      question.isAwaited = false;
+    }
+    if (this.#isElsewhere) throw refuseGrant(this.#describe());
+    return reply;
+  }
+
+  #canAsk(): boolean {
+    // In workerd the user's connection may belong to another request.
+    if (this.#isInTransaction || isWorkerd()) return false;
+    if (isInSubscriberMode(this.#rejection)) return !this.#client.isPubSubActive;
+    return this.#rejection === undefined;
+  }
+
+  #ask({ own, key }: LockRequest): void {
+    let userError: unknown;
+    const sendAsUser = (command: Command): Promise<unknown> =>
+      this.#sendAsUser(command).catch((error) => {
+        userError = error;
+        throw error;
+      });
+    const end = haveSameKeys(own, sendAsUser, key).then(
+      (areSame) => {
+        if (this.#finish(question)) this.#isElsewhere = !areSame;
+      },
+      (error) => {
+        if (!this.#finish(question)) return;
+        // If only the user's connection is rejected, it is subscribed or monitors.
+        const isLasting = error === userError ? looksLikeServerError(error) : mayBeForbidden(error);
+        if (isLasting) this.#rejection = error;
+        this.#isDue = true;
+      },
+    );
+    const question: Question = { end, isAwaited: this.#isDue };
+    this.#question = question;
+    this.#isDue = false;
+    this.#rejection = undefined;
+  }
+
+  /** Returns whether the answer still counts. */
+  #finish(question: Question): boolean {
+    question.isAwaited = false;
+    if (this.#question !== question) return false;
+    this.#question = undefined;
+    return true;
+  }
+
+  async #sendAsUser(command: Command): Promise<unknown> {
+    const client = this.#client;
+    // In the offline queue, the command would keep `close()` waiting for a server that is down.
+    if (!client.isReady) await new Promise((resolve) => client.once("ready", resolve));
+    if (this.#isInTransaction) throw IN_TRANSACTION;
+    const reply = await client.sendCommand(command, PLAIN_REPLY);
+    // The transaction is older than the node.
+    if (reply === "QUEUED") throw IN_TRANSACTION;
+    return reply;
+  }
+
+  #noteSelect(database: number, reply: Promise<unknown>): void {
+    this.#isDue = true;
+    this.#question = undefined;
+    this.#rejection = undefined;
+    const noteReply = (text: unknown): void => {
+      if (`${text}` !== "OK") return;
+      const hasLeft = database !== (this.#client.options.database || 0);
+      this.#isElsewhere = hasLeft || this.#origin.server === "other";
+      this.#isDue = !hasLeft && !this.#question;
+    };
+    reply.then(noteReply, () => {});
+  }
+
+  #describe(): string {
+    return describeMismatch(this.#client, this.#origin);
+  }
+}
+
+function waitAtMost(end: Promise<void>, ms: number): Promise<void> {
+  return new Promise((resolve) => {
+    // A busy process runs its timers before it reads the answer that has arrived. The second timer comes after that.
+    let cancel = after(Math.max(0, ms), () => {
+      cancel = after(0, resolve);
+    });
+    end.then(() => {
+      cancel();
+      resolve();
+    });
+  });
+}
