@@ -49,41 +49,45 @@ export class NodeListCheck {
     return this.#refusal;
   }
 
-  /** Starts a comparison if one is due. */
-  compare(settings: Settings): void {
+  /** Starts a comparison if one is due, and then returns it. */
+  compare(settings: Settings): Promise<void> | undefined {
     if (settings.onNodeListMismatch === "ignore") this.#dueMs = Infinity;
-    if (this.#nodeGroup.clock.monotonicMs() < this.#dueMs) return;
+    if (this.#nodeGroup.clock.monotonicMs() < this.#dueMs) return undefined;
     if (this.#refusal) {
       this.#isJudged = false;
       this.#isReported = false;
     }
     this.#askNodes(settings);
+    return this.#comparison;
   }
 
   /** Waits until `refusal` is up to date, for a call that has sent nothing yet. */
   async compareFirst(settings: Settings): Promise<void> {
-    this.compare(settings);
+    const own = this.compare(settings);
     if (this.#mustWait(settings))
-      await keepProcessAlive(this.#nodeGroup.clock, this.#untilCompared(settings));
+      await keepProcessAlive(this.#nodeGroup.clock, this.#untilCompared(settings, own));
   }
 
   /**
    * Waits until `refusal` is up to date, for a call whose keys the nodes have granted. If the lists are unavailable,
    * only the first calls wait.
+   *
+   * @param sent - What `compare` returned when the call asked for its keys.
    */
-  async confirmGrant(settings: Settings): Promise<void> {
+  async confirmGrant(settings: Settings, sent: Promise<void> | undefined): Promise<void> {
     if (!this.#mustWait(settings)) return;
     // Nodes that were too slow for the last comparison have answered since.
-    this.compare(settings);
+    const own = this.compare(settings) ?? sent;
     // Another call with a longer timeout may have started the comparison.
-    await atMost(this.#nodeGroup.clock, settings.ttlMs / 2, this.#untilCompared(settings));
+    await atMost(this.#nodeGroup.clock, settings.ttlMs / 2, this.#untilCompared(settings, own));
     this.#hasDelayedGrant = true;
   }
 
-  async #untilCompared(settings: Settings): Promise<void> {
+  async #untilCompared(settings: Settings, own: Promise<void> | undefined): Promise<void> {
     const { clock, platform } = this.#nodeGroup;
     if (!platform.isolatesCalls) return this.#comparison;
-    // The comparison may belong to another request, and end with it. One for each call would use up the connections.
+    await own;
+    // Another call's comparison may end with its request. One for each call would use up the connections.
     while (this.#comparison) {
       this.compare(settings);
       await new Promise<void>((resolve) => clock.after(WORKER_POLL_MS, resolve));

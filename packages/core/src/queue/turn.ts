@@ -50,7 +50,7 @@ export class Turn {
   protected readonly queue: LocalQueue;
   protected readonly entry: QueueEntry;
   /** Whether the call does not wait in the queue, and only looks whether this process is in the way. */
-  protected readonly isTry: boolean;
+  readonly isTry: boolean;
   readonly #nodeGroup: NodeGroup;
   readonly #outages: Outages;
   /** The place in the line on the nodes that the release has to leave. Reused keys bring their own. */

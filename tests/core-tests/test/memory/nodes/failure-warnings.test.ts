@@ -2,6 +2,7 @@ import { CounterElection, Election, type RedisNode, Redlock } from "@redlatch/co
 import { type MemoryNode, memoryNode } from "@redlatch/testing";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { findScriptKind } from "../../../../../packages/core/test/scripts.ts";
+import { storeNodeList } from "../stored-node-list.ts";
 import { createSetup } from "../test-setup.ts";
 
 let nodes: MemoryNode[];
@@ -134,7 +135,7 @@ describe("with a node that rejects locks and answers other commands,", () => {
     await new Redlock(nodes).acquire("held", { ttlMs: 60_000 });
     const send: RedisNode["send"] = (command, options) =>
       (command.includes("lock:held") ? (nodes[0] as MemoryNode) : rejecting).send(command, options);
-    redlock = new Redlock([{ name: "redis-a", send }]);
+    redlock = new Redlock([{ name: "redis-a", send }], { onNodeListMismatch: "ignore" });
     for (let step = 0; step < 30; step++) {
       redlock.tryAcquire(step % 20 === 0 ? "free" : "held").catch(() => {});
       await vi.advanceTimersByTimeAsync(100);
@@ -325,6 +326,7 @@ it("a Worker warns of a hung server at its timeout, because its request may end 
   vi.stubGlobal("WebSocketPair", class {});
   onTestFinished(() => void vi.unstubAllGlobals());
   redlock = new Redlock(nodes);
+  storeNodeList(nodes);
   nodes[1]?.hang();
   await redlock.using("a", () => {});
   await vi.advanceTimersByTimeAsync(510);

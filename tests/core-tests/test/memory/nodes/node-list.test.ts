@@ -370,6 +370,19 @@ it("the comparison waits longer for a connection that is being opened", async ()
   expect(await setup.failure(redlock.acquire("a"))).toMatchObject(MISMATCH);
 });
 
+it.each([0, 1_000])(
+  "in workerd a first try with minHoldMs: %i needs no timer",
+  async (minHoldMs) => {
+    vi.stubGlobal("WebSocketPair", class {});
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const setup = createSetup(3);
+    const { redlock } = createClient(setup, [1, 2, 3]);
+    await setup.run(redlock.tryUsing("a", { minHoldMs }, () => {}));
+    expect(setup.clock.now).toBe(0);
+    await setup.clock.advance(minHoldMs + 100);
+  },
+);
+
 it("in workerd a call compares again if the comparison of another call has ended with its request", async () => {
   vi.stubGlobal("WebSocketPair", class {});
   onTestFinished(() => void vi.unstubAllGlobals());
