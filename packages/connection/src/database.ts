@@ -11,6 +11,7 @@ export const BEFORE_MOVING: string =
 
 /** Asks the server whether the user's connection is still in the database of its options. */
 export async function isInDatabase(client: UserClient, key: string): Promise<boolean> {
+  if (client.hasLeftDatabase?.()) return false;
   if (client.database === undefined) return true;
   const testKey = `${key}:${randomSuffix()}`;
   const reply = await client.send(["EVAL", IS_IN_DATABASE.lua, "1", testKey, `${client.database}`]);
@@ -34,9 +35,13 @@ export async function haveSameKeys(
   const userReply = sendAsUser(meet(":user"));
   // Nobody awaits it if our connection fails first.
   userReply.catch(() => {});
-  const replies = [await ownReply, await userReply];
+  const ownFinding = await ownReply;
+  const isOwnLate = readElapsedMs() >= MARK_TTL_MS;
+  const replies = [ownFinding, await userReply];
   if (replies.some((reply) => Number(reply) === 1)) return true;
   if (readElapsedMs() < MARK_TTL_MS) return false;
+  // The user's mark may have expired before our command came.
+  if (isOwnLate) return haveSameKeys(own, sendAsUser, key);
   // Our mark may have expired while the user's connection was blocked, but its own is new.
   return Number(await own.send(meet(":own"), testKey)) === 1;
 }

@@ -3,7 +3,6 @@ export {
   describeRefusedDatabase,
   describeSelect,
   haveSameKeys,
-  isInDatabase,
 } from "./database.ts";
 export type { Connection, ConnectionEvents, LockRequest, Master, UserClient } from "./driver.ts";
 export {

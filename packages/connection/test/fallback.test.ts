@@ -1,6 +1,7 @@
 import { cannotStore, wasRejectedBeforeWriting } from "@redlatch/core/internal";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { isInDatabase, type UserClient } from "../src/index.ts";
+import { isInDatabase } from "../src/database.ts";
+import type { UserClient } from "../src/index.ts";
 import { IS_IN_DATABASE } from "../src/lua/scripts.generated.ts";
 import { createClient } from "./fake-driver.ts";
 import { peek, useFakeTime } from "./fake-time.ts";

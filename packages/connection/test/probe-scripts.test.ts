@@ -49,6 +49,11 @@ it("a connection is not in a database that its ACL denies", () => {
   expect(isInDatabase(0)).toBe(0);
 });
 
+it("a connection that cannot select is not in a database that its ACL denies to MOVE", () => {
+  refuseSelect("NOPERM", "{err = 'No permissions to access database'}");
+  expect(isInDatabase(0)).toBe(0);
+});
+
 it("a connection that cannot select is not in a database to which it can move a key", () => {
   refuseSelect("NOPERM", "1");
   expect(isInDatabase(0)).toBe(0);

@@ -4,29 +4,34 @@ import {
   type LockRequest,
   refuseGrant,
   refuseLock,
+  type UserClient,
 } from "@redlatch/connection";
 import { hasNoDatabases, isSelectRefused } from "@redlatch/core/internal";
 import { type Driver, type DriverError, hasBoundMethods } from "./client.ts";
 
-type GuardLock = (request: LockRequest) => Promise<unknown>;
+type Guard = Pick<UserClient, "hasLeftDatabase" | "guardLock">;
 
 /** ioredis keeps a `db` as it was given. With NaN, as from an unset variable, it stays in database 0. */
 const toDatabase = (value: unknown): number => Number(value) || 0;
 
 /** Refuses locks while a client has selected another database than that of its options. Sends no command. */
-export function guardSelect(client: Driver): GuardLock {
+export function guardSelect(client: Driver): Guard {
   const database = toDatabase(client.options.db);
   let announced: unknown = database;
   if (hasBoundMethods(client))
     client.on("select", (selected) => {
       announced = selected;
     });
-  return ({ send }) => {
+  const hasLeftDatabase = (): boolean => {
     const current = client.condition?.select ?? announced;
     // While ioredis 5 reconnects, only `prevCondition` has the database to which it will return.
     const previous = client.prevCondition?.select ?? current;
-    if (toDatabase(current) === database && toDatabase(previous) === database) return send();
-    return Promise.reject(refuseLock(describeSelect(database)));
+    return toDatabase(current) !== database || toDatabase(previous) !== database;
+  };
+  return {
+    hasLeftDatabase,
+    guardLock: ({ send }) =>
+      hasLeftDatabase() ? Promise.reject(refuseLock(describeSelect(database))) : send(),
   };
 }
 

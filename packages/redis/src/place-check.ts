@@ -51,13 +51,13 @@ export class PlaceCheck {
       onSelect: (database, reply) => {
         if (!isLent) this.#noteSelect(database, reply);
       },
-      onTransaction: (isOpen) => {
-        this.#isInTransaction = isOpen;
-      },
+      onTransaction: (isOpen) => this.#noteTransaction(isOpen),
     });
-    client.on("reconnecting", () => {
-      this.#isInTransaction = false;
-    });
+    client.on("reconnecting", () => this.#noteTransaction(false));
+  }
+
+  get isElsewhere(): boolean {
+    return this.#isElsewhere;
   }
 
   /** Whether a command on the user's connection would become part of the user's transaction. */
@@ -100,14 +100,12 @@ export class PlaceCheck {
       });
     const end = haveSameKeys(own, sendAsUser, key).then(
       (areSame) => {
-        if (this.#finish(question)) this.#isElsewhere = !areSame;
+        if (this.#question === question) this.#isElsewhere = !areSame;
+        this.#finish(question);
       },
       (error) => {
-        if (!this.#finish(question)) return;
-        // If only the user's connection is rejected, it is subscribed or monitors.
-        const isLasting = error === userError ? looksLikeServerError(error) : mayBeForbidden(error);
-        if (isLasting) this.#rejection = error;
-        this.#isDue = true;
+        if (this.#question === question) this.#noteFailure(error, error === userError);
+        this.#finish(question);
       },
     );
     const question: Question = { end, isAwaited: this.#isDue };
@@ -116,12 +114,21 @@ export class PlaceCheck {
     this.#rejection = undefined;
   }
 
-  /** Returns whether the answer still counts. */
-  #finish(question: Question): boolean {
+  #finish(question: Question): void {
     question.isAwaited = false;
-    if (this.#question !== question) return false;
-    this.#question = undefined;
-    return true;
+    if (this.#question === question) this.#question = undefined;
+  }
+
+  #noteFailure(error: unknown, isOfUser: boolean): void {
+    // If the server rejects only the user's connection, that is subscribed or monitors.
+    const isRejected = isOfUser ? looksLikeServerError(error) : mayBeForbidden(error);
+    if (isRejected || error === IN_TRANSACTION) this.#rejection = error;
+    this.#isDue = true;
+  }
+
+  #noteTransaction(isOpen: boolean): void {
+    this.#isInTransaction = isOpen;
+    if (this.#rejection === IN_TRANSACTION) this.#rejection = undefined;
   }
 
   async #sendAsUser(command: Command): Promise<unknown> {

@@ -97,7 +97,8 @@ export class Router {
     const master =
       this.#findMaster(options.key) ?? (await this.#waitForMaster(options.key, options.signal));
     if (!master) throw notSent(name, driver, this.#cause);
-    if (options.acquisition && hasCache(master)) throw refuseLock(CACHE_REFUSAL);
+    const isNewLock = options.acquisition && !options.acquisition.isExtension;
+    if (isNewLock && hasCache(master)) throw refuseLock(CACHE_REFUSAL);
     this.#lastUsed = getSupervisor(master, this.#replication, driver);
     try {
       return await this.#lastUsed.send(command, options, name);

@@ -154,6 +154,30 @@ it.each([
   expect(countQuestions(client)).toBe(count);
 });
 
+it("a client whose transaction is older than its node is asked again only after EXEC", async () => {
+  const { client, node } = await createNode();
+  client.answer = () => "QUEUED";
+  await lockThrice(node);
+  expect(countQuestions(client)).toBe(1);
+  client.answer = () => 1;
+  await client.sendCommand(["EXEC"]);
+  await lockThrice(node);
+  expect(countQuestions(client)).toBe(2);
+});
+
+it("a client is asked again, and not refused, if our connection has answered after the marks expired", async () => {
+  const { client, node, own } = await createNode();
+  own.answer = client.answer = answerApart;
+  const deliver = own.holdReply();
+  askForLock(node);
+  await vi.advanceTimersByTimeAsync(2_200);
+  client.answer = () => 1;
+  deliver(0);
+  await vi.advanceTimersByTimeAsync(0);
+  await lockThrice(node);
+  expect(countQuestions(client)).toBe(2);
+});
+
 it("a subscribed client is asked again only after its last subscription", async () => {
   const client = Object.assign(new FakeClient(), { isPubSubActive: true });
   const { node } = await createNode(client);

@@ -6,8 +6,9 @@ import {
   type Redlock,
   Semaphore,
 } from "@redlatch/core";
+import { isNodeListRefusal } from "@redlatch/core/internal";
 import type { Connection } from "../connection/connect.ts";
-import { isMismatchRefusal, mismatchError } from "../connection/node-list-mismatch.ts";
+import { mismatchError } from "../connection/node-list-mismatch.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { retryAfterQuarantine } from "./after-quarantine.ts";
 import { explainDenial, type LockKind } from "./explain-denial.ts";
@@ -52,7 +53,7 @@ export async function useLock(
     return await lock.using({ ...settings, waitMs: wait }, work);
   } catch (error) {
     if (isRedlockError(error, "RESOURCE_HELD")) return undefined;
-    if (isMismatchRefusal(error)) throw mismatchError();
+    if (isNodeListRefusal(error)) throw mismatchError();
     throw explainDenial(error, chooseKind(options), connection);
   }
 }

@@ -1,14 +1,11 @@
 import { Election, isRedlockError, type Leader, type Leadership } from "@redlatch/core";
+import { isNodeListRefusal } from "@redlatch/core/internal";
 import type { Command } from "commander";
 import { explainDenial } from "../acquisition/explain-denial.ts";
 import { reportProgress } from "../acquisition/report-progress.ts";
 import { connect } from "../connection/connect.ts";
 import { readMinReplicas } from "../connection/min-replicas.ts";
-import {
-  isMismatchRefusal,
-  mismatchError,
-  readMismatchAction,
-} from "../connection/node-list-mismatch.ts";
+import { mismatchError, readMismatchAction } from "../connection/node-list-mismatch.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
 import { reasonText } from "../errors/reason.ts";
 import { trackDeadline, VALID_PART } from "../supervision/deadline.ts";
@@ -127,7 +124,7 @@ async function elect(
     onAbort(terminal.interrupted, () => campaign.abort(terminal.interrupted.reason));
     election.on("error", ({ error }) => {
       // A candidate that went on would look like a healthy standby, although it can never lead.
-      if (isMismatchRefusal(error)) campaign.abort(mismatchError());
+      if (isNodeListRefusal(error)) campaign.abort(mismatchError());
       else say(terminal, reasonText(error as Error));
     });
     // Rejects if too many servers time out or fail. `run` would wait for them.

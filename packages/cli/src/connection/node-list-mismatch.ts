@@ -1,4 +1,4 @@
-import { isRedlockError, type Redlock, type RedlockOptions } from "@redlatch/core";
+import type { Redlock, RedlockOptions } from "@redlatch/core";
 import { type Command, Option } from "commander";
 import { unquote } from "../arguments/unquote.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
@@ -50,10 +50,6 @@ export function reportMismatch(redlock: Redlock, terminal: Pick<Terminal, "stder
     isReported = true;
   });
 }
-
-/** Whether the core has refused a lock because of a mismatch. */
-export const isMismatchRefusal = (error: unknown): boolean =>
-  isRedlockError(error, "QUORUM_UNREACHABLE") && error.votes.length === 0 && !!error.cause;
 
 /** Follows the line of `reportMismatch`, so it does not repeat the mismatch. */
 export const mismatchError = (): ExitError =>

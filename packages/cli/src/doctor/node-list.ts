@@ -1,7 +1,6 @@
 import { type RedisNode, Redlock } from "@redlatch/core";
-import { markNotSent, NODE_LIST_PREFIX } from "@redlatch/core/internal";
+import { isNodeListRefusal, markNotSent, NODE_LIST_PREFIX } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
-import { isMismatchRefusal } from "../connection/node-list-mismatch.ts";
 import { reasonText } from "../errors/reason.ts";
 import type { Finding } from "./finding.ts";
 import type { Server } from "./server.ts";
@@ -49,7 +48,7 @@ async function describeMismatch(
   // With a minimum hold, the core compares before its attempt, which would otherwise fail first.
   const isRefused = await redlock
     .tryAcquire(CHECK, { minHoldMs: 1 })
-    .then(() => false, isMismatchRefusal);
+    .then(() => false, isNodeListRefusal);
   await redlock.close();
   return isRefused ? `${mismatch}. ${REFUSAL}` : mismatch;
 }

@@ -8,7 +8,7 @@ const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces
 export const MARK_TTL_MS = 2000;
 
 export const IS_IN_DATABASE: Script = /* @__PURE__ */ script(
-  "74728bc77b78cbffca58324e9ff49ea1e056b657",
+  "46af0abe45abf85357508e0f7bb06b1a6767bb11",
   `local key = KEYS[1]
 local database = ARGV[1]
 redis.call('SET', key, '', 'PX', 100)
@@ -16,7 +16,7 @@ local refusal = redis.pcall('SELECT', database).err
 if not refusal then return redis.call('DEL', key) end
 if string.find(refusal, 'to access database', 1, true) then return 0 end
 local moved = redis.pcall('MOVE', key, database)
-if type(moved) == 'number' then return 0 end
+if type(moved) == 'number' or string.find(moved.err, 'to access database', 1, true) then return 0 end
 if database == '0' or string.find(moved.err, 'are the same', 1, true) then return redis.call('DEL', key) end
 return 0
 `,

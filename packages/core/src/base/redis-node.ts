@@ -27,7 +27,7 @@ export interface Acquisition {
   startsWork(reply: unknown): boolean;
   /** How much longer the core waits for the reply at least, in milliseconds. Negative once that time has passed. */
   leftMs(): number;
-  /** True if the command only extends a lock that is held already, as `extendByOwner` does. */
+  /** True if the command only extends a lock that is held already, as `restore` and `extendByOwner` do. */
   readonly isExtension?: boolean | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { shortestTimeoutMs } from "../base/settings.ts";
 import { keyValue, type Vote } from "../base/vote.ts";
 import { BY_OWNER_EXTEND } from "../lua/scripts.generated.ts";
-import { describeAcquisition } from "../nodes/acquisition.ts";
+import { asExtension, describeAcquisition } from "../nodes/acquisition.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { requestVote } from "../nodes/run-script.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
@@ -25,10 +25,7 @@ export function replaceTokens(call: OwnerCall, tokensToUnify: readonly string[] 
   const command = buildCommand(call, tokensToUnify);
   const timeoutMs = shortestTimeoutMs(nodeGroup.nodes, settings);
   // The owner's work may follow, so a driver has to prepare its client's reads as for a new lock.
-  const acquisition = {
-    ...describeAcquisition(settings.clock, timeoutMs, () => true),
-    isExtension: true,
-  };
+  const acquisition = asExtension(describeAcquisition(settings.clock, timeoutMs, () => true));
   const servers = new SeparateServers(nodeGroup);
 
   const send: SendToNode = (node, index, onVote, options) => {

@@ -11,3 +11,9 @@ export function describeAcquisition(
   const untilMs = clock.monotonicMs() + timeoutMs;
   return shortLived({ startsWork, leftMs: () => untilMs - clock.monotonicMs() });
 }
+
+/** Tells a driver that the lock is held already, so that it does not refuse the command as it would a new lock. */
+export const asExtension = (acquisition: Acquisition): Acquisition => ({
+  ...acquisition,
+  isExtension: true,
+});

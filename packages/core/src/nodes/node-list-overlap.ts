@@ -12,6 +12,9 @@ export type StoredList = string | undefined;
 /** Pools and sentinels of node-redis have such names in every process, whatever their servers are. */
 const isPlaceholder = (name: string): boolean => /^node-redis-\d+$/.test(name);
 
+/** Only some adapters name the default port. */
+const dropDefaultPort = (name: string): string => name.replace(/:6379\b/, "");
+
 const countPlaceholders = (names: readonly string[]): number => names.filter(isPlaceholder).length;
 
 /** How many nodes may fail. */
@@ -72,7 +75,9 @@ function countShared(
   lists: readonly StoredList[],
   others: readonly string[],
 ): number {
-  const isNamed = (name: string): boolean => !isPlaceholder(name) && others.includes(name);
+  const otherNames = others.map(dropDefaultPort);
+  const isNamed = (name: string): boolean =>
+    !isPlaceholder(name) && otherNames.includes(dropDefaultPort(name));
   const placeholders = countPlaceholders(others);
   // A list of the same length without a common name is taken for the same servers under other names.
   if (others.length === names.length && !placeholders && !names.some(isNamed)) return names.length;

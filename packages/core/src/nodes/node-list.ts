@@ -115,7 +115,7 @@ export class NodeListCheck {
       this.#lists[index] = await this.#read(node, settings);
       answered.add(index);
       // Otherwise a slow node may be the only one that other clients use.
-      if (this.#isAccepted(0)) decide();
+      if (this.#isAccepted()) decide();
     });
     Promise.allSettled(reads).then(() => {
       decide();
@@ -139,7 +139,7 @@ export class NodeListCheck {
    *
    * @param excusedNodes - How many more nodes count as if they had that list.
    */
-  #isAccepted(excusedNodes: number): boolean {
+  #isAccepted(excusedNodes = 0): boolean {
     const names = this.#names;
     const denials = this.#lists.filter((list) => list === undefined).length;
     return countOwnLists(names, this.#lists) + denials + excusedNodes >= quorumSize(names.length);
@@ -168,7 +168,7 @@ export class NodeListCheck {
     const servers = others.join(", ");
     const key = (this.#nodeGroup.nodes[0]?.keyPrefix ?? "") + NODE_LIST_PREFIX + keyPrefix;
     return new Error(
-      `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have ended, run the Redis command DEL "${key}" on ${servers}`,
+      `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${key}" on ${servers}`,
     );
   }
 

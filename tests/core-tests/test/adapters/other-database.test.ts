@@ -64,7 +64,7 @@ describe.each(adapters)("$driver", ({ open }) => {
     },
   );
 
-  it("locks that are held before select() can be extended and released", async () => {
+  it("locks that are held before select() can be extended, restored and released", async () => {
     const server = await startServer();
     const client = open(server.url);
     const redlock = createRedlock(client.createNode());
@@ -74,7 +74,8 @@ describe.each(adapters)("$driver", ({ open }) => {
     await expect(redlock.acquire("c")).rejects.toThrow(REFUSAL);
     await lease.extend();
     expect(await extendByOwner(redlock, "b", BY_OWNER)).toBe(true);
-    expect(await lease.release()).toBe("released");
+    const restored = await redlock.restore(lease.handOver());
+    expect(await restored.release()).toBe("released");
     await releaseByOwner(redlock, "b", { owner: "ann" });
     expect(await server.command("EXISTS", "lock:a", "lock:b", "lock:c")).toBe(0);
   });

@@ -66,6 +66,20 @@ describe.each(adapters)("$driver", ({ open }) => {
     expect(await client.call("EXISTS", "lock:a")).toBe(0);
   });
 
+  it("the user's connection does not stand in after select() if its user may neither select nor move", async () => {
+    const server = await startServer();
+    await server.command("ACL", "SETUSER", "app", "-select", "-move");
+    const client = open(server.url, true);
+    const redlock = new Redlock([client.createNode()], PATIENT);
+    redlock.on("nodeFailed", () => {});
+    await client.ready;
+    await client.select(1);
+    await client.call("AUTH", "app", "old");
+    await server.command("ACL", "SETUSER", "default", "off");
+    await expect(redlock.acquire("a")).rejects.toThrow("it has left database 0");
+    expect(await client.call("EXISTS", "lock:a")).toBe(0);
+  });
+
   it.each(["off", "-@all"])(
     "a client that logs in only with auth() can lock if the default user is %s",
     async (rule) => {

@@ -39,7 +39,7 @@ it("a client is told of others whose nodes do not exclude it, at its first lock"
   const second = createClient(setup, [3, 4, 5]);
   expect(await useEach(setup, [first, second, second, first])).toEqual([0, 1, 1, 0]);
   expect(second.mismatches[0]?.error.message).toBe(
-    `other clients use node-1, node-2, node-3, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have ended, run the Redis command DEL "${KEY}" on node-1, node-2, node-3`,
+    `other clients use node-1, node-2, node-3, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${KEY}" on node-1, node-2, node-3`,
   );
   // Each further client is told, too.
   expect(await useEach(setup, [createClient(setup, [5, 4, 3])])).toEqual([1]);
@@ -102,6 +102,14 @@ it("clients may call the same servers by other names, also while one is away", a
   setup.node(1).listFault = refused;
   expect(await useEach(setup, [renamed()])).toEqual([0]);
   expect(setup.values(KEY)).toEqual(Array(3).fill("node-1\nnode-2\nnode-3"));
+});
+
+it("a name with the default port is the same without it, also if its server has lost its data", async () => {
+  const setup = createSetup(3);
+  await useEach(setup, [createClient(setup, [1, 2, 3])]);
+  setup.node(0).memory.flush();
+  const addPort = ({ name }: { name: string }) => (name === "node-1" ? "node-1:6379" : name);
+  expect(await useEach(setup, [createClient(setup, [1, 2, 3], {}, addPort)])).toEqual([0]);
 });
 
 it("other names cause no warning after servers have lost their data, or if both names were stored at the same moment", async () => {
