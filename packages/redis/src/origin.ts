@@ -3,7 +3,7 @@ import { type Client, readClientId } from "./client.ts";
 import { nodeName, readUrl } from "./name.ts";
 import { readPlace } from "./socket.ts";
 
-export type Match = "same" | "other" | "unknown";
+type Match = "same" | "other" | "unknown";
 
 /** Whether a client was created with the server and the database that its duplicates get. */
 export interface Origin {
