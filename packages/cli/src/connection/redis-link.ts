@@ -155,12 +155,14 @@ export class RedisLink implements Link {
 
   async #send(command: Command, options: SendOptions): Promise<unknown> {
     if (this.#databaseRefusal) throw this.#databaseRefusal;
+    // A Cluster that the link joins during the question is not connected yet.
+    const node = this.#current;
     if (this.#isDatabaseInDoubt) {
       if (await isClusterWithDatabase(this.#server, this.#database, options))
         throw ambiguousDatabaseError(this.address);
       this.#isDatabaseInDoubt = false;
     }
-    return this.#current.send(command, options).catch((error: Error) => {
+    return node.send(command, options).catch((error: Error) => {
       if (!isMoved(error)) throw error;
       this.#joinCluster();
       return this.#current.send(command, options);
