@@ -84,9 +84,16 @@ describe.each([
   });
 });
 
+/** The other tests use this server as one of three. */
+const ONE_SERVER = { onNodeListMismatch: "ignore" } as const;
+
 it("redis-semaphore's Mutex on one server and Redlatch exclude each other", async () => {
   const [client] = clients as [Redis];
-  const ours = new Redlock([ioredisNode(client)], { keyPrefix: "mutex:", ttlMs: TTL_MS });
+  const ours = new Redlock([ioredisNode(client)], {
+    ...ONE_SERVER,
+    keyPrefix: "mutex:",
+    ttlMs: TTL_MS,
+  });
   const theirs = new Mutex(client, "single", { lockTimeout: TTL_MS, acquireTimeout: 100 });
   expect(await theirs.tryAcquire()).toBe(true);
   expect(await ours.tryAcquire("single")).toBeNull();
@@ -112,7 +119,11 @@ it.each([
     const resource = `database:${database}`;
     await new SesamecareRedlock([connect(2)], settings).acquire([resource], TTL_MS);
     for (const db of [0, 2]) {
-      const ours = new Redlock([ioredisNode(connect(db))], { keyPrefix: "", ttlMs: TTL_MS });
+      const ours = new Redlock([ioredisNode(connect(db))], {
+        ...ONE_SERVER,
+        keyPrefix: "",
+        ttlMs: TTL_MS,
+      });
       const { ran } = await ours.tryUsing(resource, () => {});
       expect(ran, `in database ${db}`).toBe(db !== database);
     }

@@ -83,6 +83,10 @@ it.concurrent.for([
     // The first call takes seconds while all runtimes of this file start on a busy machine.
     const nodeTimeoutMs = 24_000;
     const { ask, databases } = await start(test, { ttlMs: 90_000, nodeTimeoutMs }, count);
+    // Without the list of an earlier deployment, the first lock waits for every database.
+    const list = databases.map(({ url }) => new URL(url).host).join("\n");
+    for (const server of pool.servers)
+      await server.command("SET", `node-list:${test.task.id}:`, list);
     for (const database of databases.slice(count / 2)) database.delay(30);
     for (const database of databases.slice(0, count / 2)) database.halfOpen();
     const outcomes = (await ask(`${path}?workMs=${workMs}`)) as number[];

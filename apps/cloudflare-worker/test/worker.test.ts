@@ -179,7 +179,9 @@ it("a webhook is processed while one database is down, and refused with 503 whil
   expect(await workerd.deliver("outage-2")).toMatchObject({ outcome: "processed" });
 });
 
-function startWithOneDatabase(): Promise<Workerd> {
+async function startWithOneDatabase(): Promise<Workerd> {
+  // The other tests use this database as one of three.
+  await pool.servers[0]!.command("DEL", "node-list:lock:");
   const { url, token } = databases[0]!;
   return Workerd.start({ ...bindings, UPSTASH_URLS: url, UPSTASH_TOKENS: token });
 }

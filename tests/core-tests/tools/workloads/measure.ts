@@ -1,3 +1,4 @@
+import { storeNodeList } from "../../test/memory/stored-node-list.ts";
 import { permit, plainLock, reader, result, times } from "./loads.ts";
 import { type Client, type Core, type Workload, World } from "./world.ts";
 
@@ -66,5 +67,6 @@ async function loadScripts(world: World): Promise<void> {
   }
   await world.sleep(AFTERMATH_MS);
   for (const server of world.network.servers) server.flush();
+  storeNodeList(world.network.servers);
   world.startCounting();
 }

@@ -3,17 +3,19 @@ import { describe, expect, it } from "vitest";
 import { createLock, Deployment, type Kind } from "../deployment.ts";
 
 const TICKS = 15;
+/** The first split vote takes a round trip more, as the servers lack its scripts. */
+const UNCOUNTED_TICKS = 3;
 
 /** Starts a job on all machines at once, tick after tick. Counts the ticks in which it did not run exactly once. */
 async function countMissedTicks(world: Deployment, kind: Kind, machines: () => Redlock[]) {
   await world.run(createLock(kind, world.redlock(), "loads-the-scripts").tryUsing(() => {}));
   let missed = 0;
-  for (let tick = 0; tick < TICKS; tick++) {
+  for (let tick = -UNCOUNTED_TICKS; tick < TICKS; tick++) {
     const calls = machines().map((redlock) =>
       createLock(kind, redlock, `job:${tick}`).tryUsing(() => world.sleep(2_000)),
     );
     const results = await world.run(Promise.all(calls));
-    if (results.filter(({ ran }) => ran).length !== 1) missed++;
+    if (tick >= 0 && results.filter(({ ran }) => ran).length !== 1) missed++;
   }
   return missed;
 }

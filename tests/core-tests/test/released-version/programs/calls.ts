@@ -89,7 +89,7 @@ await record("an option out of range", () => redlock.acquire("a", { ttlMs: 1 }))
 await record("a node of one's own", () => {
   const [first] = clients as [Redis];
   const own = defineNode("own", ([name, ...args]) => first.call(name, ...args));
-  return new Redlock([own], options).using("own", () => "locked");
+  return new Redlock([own], { ...options, keyPrefix: "own:" }).using("own", () => "locked");
 });
 
 await redlock.close();
