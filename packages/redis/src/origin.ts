@@ -39,7 +39,7 @@ export function compareOrigin(client: Client): Origin {
 
 /** Says why a client does not have the keys of its duplicates, and what to do. */
 export function describeMismatch(client: Client, origin: Origin): string {
-  const socketFact = `its socket object was changed after the client was created, as duplicate({ url }) or a second client with a URL does, so its locks would be on ${nodeName(client)}, which is not its server. Give Redlatch a second client with that address, which leaves the locks where they are. Or give each client its own socket object. ${BEFORE_MOVING}`;
+  const socketFact = `its socket object was changed after the client was created, as duplicate({ url }) or a second client with a URL does, so its locks would be on ${nodeName(client)}, which is not its server. If other processes already lock there, give Redlatch a second client for that address, which leaves the locks where they are. Otherwise give each client its own socket object. ${BEFORE_MOVING}`;
   if (origin.server === "other") return socketFact;
   const databaseFact =
     origin.database === "same"

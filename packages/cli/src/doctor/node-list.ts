@@ -8,7 +8,7 @@ import type { Server } from "./server.ts";
 const TIME_LIMIT_MS = 2_000;
 const CHECK = "node-list";
 const REFUSAL =
-  "Until then, clients with this list get no locks by default, and run and elect exit with 78";
+  "Until then, clients with the servers that you gave to doctor get no locks by default, and run and elect exit with 78";
 
 /**
  * Finds out whether other clients use other servers, so that they can hold the same locks.
