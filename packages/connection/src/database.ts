@@ -4,6 +4,7 @@ import type { Master, UserClient } from "./driver.ts";
 import { IS_IN_DATABASE, MARK_TTL_MS, MEET } from "./lua/scripts.generated.ts";
 import { randomSuffix } from "./runtime/random.ts";
 import { startStopwatch } from "./runtime/timer.ts";
+import { GRACE_MS } from "./time-limits.ts";
 
 /** Ends the advice of a refusal, after the fix that moves the locks. */
 export const BEFORE_MOVING: string =
@@ -36,14 +37,14 @@ export async function haveSameKeys(
   // Nobody awaits it if our connection fails first.
   userReply.catch(() => {});
   const ownFinding = await ownReply;
-  const isOwnLate = readElapsedMs() >= MARK_TTL_MS;
+  const ownMs = readElapsedMs();
   const replies = [ownFinding, await userReply];
   if (replies.some((reply) => Number(reply) === 1)) return true;
-  if (readElapsedMs() < MARK_TTL_MS) return false;
-  // The user's mark may have expired before our command came.
-  if (isOwnLate) return haveSameKeys(own, sendAsUser, key);
-  // Our mark may have expired while the user's connection was blocked, but its own is new.
-  return Number(await own.send(meet(":own"), testKey)) === 1;
+  // Our mark may have gone while the user's connection was blocked, but its own is new.
+  const wasBlocked = readElapsedMs() - ownMs >= GRACE_MS;
+  if (wasBlocked && Number(await own.send(meet(":own"), testKey)) === 1) return true;
+  // A missing mark proves nothing if it may have expired.
+  return readElapsedMs() < MARK_TTL_MS ? false : haveSameKeys(own, sendAsUser, key);
 }
 
 // These texts must contain no word by which the core classifies an error, such as the code of the server's reply.

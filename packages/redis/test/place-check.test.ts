@@ -114,7 +114,7 @@ it.each([
     own.answer = answerApart;
     const deliver = client.holdReply();
     askForLock(node);
-    await vi.advanceTimersByTimeAsync(5_000);
+    await vi.advanceTimersByTimeAsync(1_000);
     own.answer = () => found;
     deliver(0);
     await vi.advanceTimersByTimeAsync(0);
@@ -161,6 +161,19 @@ it("a client whose transaction is older than its node is asked again only after 
   expect(countQuestions(client)).toBe(1);
   client.answer = () => 1;
   await client.sendCommand(["EXEC"]);
+  await lockThrice(node);
+  expect(countQuestions(client)).toBe(2);
+});
+
+it("a client that blocks for longer than the marks last is asked again, and not refused", async () => {
+  const { client, node, own } = await createNode();
+  own.answer = answerApart;
+  const deliver = client.holdReply();
+  askForLock(node);
+  await vi.advanceTimersByTimeAsync(5_000);
+  client.holdReply();
+  deliver(0);
+  await vi.advanceTimersByTimeAsync(0);
   await lockThrice(node);
   expect(countQuestions(client)).toBe(2);
 });

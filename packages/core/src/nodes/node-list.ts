@@ -5,13 +5,14 @@ import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import { atMost, keepProcessAlive } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
+import { describeAcquisition } from "./acquisition.ts";
 import { CommandOptions } from "./command-options.ts";
 import type { NodeGroup } from "./node-group.ts";
 import { chooseList, countOwnLists, findConflict, type StoredList } from "./node-list-overlap.ts";
 import { replyText, sendCommand } from "./run-script.ts";
 
-/** After this time a refused client compares again. */
-const REFUSED_FOR_MS = 10_000;
+/** After this time a client compares again if it is refused, or if a minority of its nodes has not answered. */
+const UNSETTLED_FOR_MS = 10_000;
 /** After this time a client compares again whose nodes grant locks, but do not show their lists. */
 const INCOMPLETE_FOR_MS = 1_000;
 /** How often a call in a Cloudflare Worker looks whether the comparison is over. */
@@ -120,7 +121,7 @@ export class NodeListCheck {
     Promise.allSettled(reads).then(() => {
       decide();
       this.#store(answered, settings);
-      this.#dueMs = clock.monotonicMs() + this.#validityMs();
+      this.#dueMs = clock.monotonicMs() + this.#validityMs(settings);
     });
   }
 
@@ -145,11 +146,11 @@ export class NodeListCheck {
     return countOwnLists(names, this.#lists) + denials + excusedNodes >= quorumSize(names.length);
   }
 
-  #validityMs(): number {
-    if (this.#refusal) return REFUSED_FOR_MS;
-    // A majority stores this client's list now, so a silent node could no longer refuse it.
-    if (this.#isJudged) return Infinity;
-    return this.#hasDelayedGrant ? INCOMPLETE_FOR_MS : 0;
+  #validityMs({ onNodeListMismatch }: Settings): number {
+    if (this.#refusal) return UNSETTLED_FOR_MS;
+    if (!this.#isJudged) return this.#hasDelayedGrant ? INCOMPLETE_FOR_MS : 0;
+    // A silent node still needs this client's list, or it would not refuse a stray client.
+    return onNodeListMismatch === "refuse" && this.#silentNodes > 0 ? UNSETTLED_FOR_MS : Infinity;
   }
 
   #judge(settings: Settings): void {
@@ -208,8 +209,10 @@ export class NodeListCheck {
   #send(node: RedisNode, command: Command, settings: Settings): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const options = new CommandOptions(command[1] as string);
-      const answer = sendCommand(node, command, options);
       const timeoutMs = roundTimeoutMs(this.#nodeGroup.nodes, settings);
+      // An adapter then checks its client with the comparison, so before the attempt of a scheduled run.
+      options.acquisition = describeAcquisition(this.#nodeGroup.clock, timeoutMs, () => false);
+      const answer = sendCommand(node, command, options);
       const openingMs = node.notReady ? Math.min(settings.waitMs, timeoutMs) : 0;
       const cancel = this.#nodeGroup.background.schedule(timeoutMs + openingMs, () => {
         const late = new Error("the answer is late");

@@ -7,8 +7,10 @@ import {
   type RedisNode,
   Redlock,
   releaseByOwner,
+  runScheduled,
   Semaphore,
   tryAcquireOrExtendByOwner,
+  type Vote,
 } from "@redlatch/core";
 import { nodeRedisNode } from "@redlatch/redis";
 import { requireProgram, startServers, startTwemproxy } from "@redlatch/test-servers";
@@ -26,6 +28,9 @@ function createRedlock(node: RedisNode): Redlock {
   onTestFinished(() => redlock.close());
   return redlock;
 }
+
+const wasSent = (vote: Vote): boolean =>
+  vote.outcome !== "failed" || Reflect.get(vote.cause, "code") !== "NOT_SENT";
 
 const work = (): string => "done";
 const BY_OWNER = { owner: "ann", ttlMs: 30_000 };
@@ -63,6 +68,19 @@ describe.each(adapters)("$driver", ({ open }) => {
       await new CounterElection(rival, "a").run(work, { once: true });
     },
   );
+
+  it("a client that has called select() sends no attempt for a scheduled run, which others would then skip", async () => {
+    const [server, warnings] = [await startServer(), collectWarnings()];
+    const client = open(server.url);
+    await client.ready;
+    await client.select(3);
+    const redlock = new Redlock([client.createNode()], { nodeTimeoutMs: 10_000 });
+    const grants: unknown[] = [];
+    redlock.on("attempt", ({ votes }) => grants.push(...votes.filter(wasSent)));
+    await expect(runScheduled(redlock, "job", "run-1", work)).rejects.toThrow(REFUSAL);
+    expect(grants).toEqual([]);
+    expect(warnings.join()).not.toContain("password");
+  });
 
   it("locks that are held before select() can be extended, restored and released", async () => {
     const server = await startServer();

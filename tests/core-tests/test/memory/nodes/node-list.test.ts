@@ -349,6 +349,19 @@ it("a node that hung is compared by the next client, which a majority then accep
   await setup.run(next.redlock.using("a", () => {}));
 });
 
+it("a node that was down at the first lock gets the list later, and then refuses a stray client", async () => {
+  const setup = createSetup(3);
+  const client = createClient(setup, [1, 2, 3]);
+  setup.node(0).listFault = refused;
+  await useEach(setup, [client]);
+  setup.node(0).listFault = undefined;
+  await setup.clock.advance(10_000);
+  await useEach(setup, [client]);
+  expect(await setup.failure(createClient(setup, [1]).redlock.acquire("a"))).toMatchObject(
+    MISMATCH,
+  );
+});
+
 it("a refused client remembers the list of a node that hangs", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
