@@ -1,10 +1,12 @@
 import type { Command } from "@redlatch/core";
 import { errorText } from "@redlatch/core/internal";
 import type { Master, UserClient } from "./driver.ts";
-import { IS_IN_DATABASE, MARK_TTL_MS, MEET } from "./lua/scripts.generated.ts";
+import { IS_IN_DATABASE, MEET } from "./lua/scripts.generated.ts";
 import { randomSuffix } from "./runtime/random.ts";
 import { startStopwatch } from "./runtime/timer.ts";
 import { GRACE_MS } from "./time-limits.ts";
+
+const MARK_TTL_MS = 2_000;
 
 /** Ends the advice of a refusal, after the fix that moves the locks. */
 export const BEFORE_MOVING: string =
@@ -27,10 +29,11 @@ export async function haveSameKeys(
   own: Master,
   sendAsUser: (command: Command) => Promise<unknown>,
   key: string,
+  markTtlMs: number = MARK_TTL_MS,
 ): Promise<boolean> {
   const testKey = `${key}:${randomSuffix()}`;
   // The marks have no token, as the key is nobody's lock.
-  const meet = (mark: string): Command => ["EVAL", MEET.lua, "1", testKey, mark];
+  const meet = (mark: string): Command => ["EVAL", MEET.lua, "1", testKey, mark, `${markTtlMs}`];
   const readElapsedMs = startStopwatch();
   const ownReply = own.send(meet(":own"), testKey);
   const userReply = sendAsUser(meet(":user"));
@@ -43,8 +46,10 @@ export async function haveSameKeys(
   // Our mark may have gone while the user's connection was blocked, but its own is new.
   const wasBlocked = readElapsedMs() - ownMs >= GRACE_MS;
   if (wasBlocked && Number(await own.send(meet(":own"), testKey)) === 1) return true;
+  const elapsedMs = Math.ceil(readElapsedMs());
+  if (elapsedMs < markTtlMs) return false;
   // A missing mark proves nothing if it may have expired.
-  return readElapsedMs() < MARK_TTL_MS ? false : haveSameKeys(own, sendAsUser, key);
+  return haveSameKeys(own, sendAsUser, key, 2 * elapsedMs);
 }
 
 // These texts must contain no word by which the core classifies an error, such as the code of the server's reply.

@@ -65,9 +65,9 @@ it("a connection that cannot select is in the database that MOVE calls the same"
 });
 
 it("a connection meets another one only if it finds that one's mark, which it then deletes", () => {
-  const meet = (mark: string) => node.run(scripts.MEET, ["probe"], mark);
+  const meet = (mark: string) => node.run(scripts.MEET, ["probe"], mark, 2_000);
   expect([meet(":own"), meet(":own")]).toEqual([0, 0]);
-  expect(node.dump()).toEqual({ probe: { value: ":own", remainingMs: scripts.MARK_TTL_MS } });
+  expect(node.dump()).toEqual({ probe: { value: ":own", remainingMs: 2_000 } });
   expect(meet(":user")).toBe(1);
   expect(node.dump()).toEqual({});
 });

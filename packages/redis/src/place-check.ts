@@ -15,6 +15,8 @@ import { watchCommands } from "./watch-commands.ts";
 
 /** One question to the server, over the user's connection and ours. */
 interface Question {
+  /** That of the command with which it was sent. */
+  readonly key: string;
   /** Resolves when it is answered or has failed. */
   readonly end: Promise<void>;
   /** Whether grants wait for it. They stop once the user's connection has taken too long. */
@@ -74,8 +76,12 @@ export class PlaceCheck {
     return this.#isElsewhere ? Promise.reject(refuseLock(this.#describe())) : request.send();
   }
 
-  async #sendBeside(question: Question, { send, acquisition }: LockRequest): Promise<unknown> {
-    const reply = await send();
+  async #sendBeside(question: Question, { key, send, acquisition }: LockRequest): Promise<unknown> {
+    const reply = await send().catch((error) => {
+      // The ACL may deny only this key, so the next lock asks with its own.
+      if (key === question.key && mayBeForbidden(error)) this.#askAgain();
+      throw error;
+    });
     if (question.isAwaited) {
       await waitAtMost(question.end, Math.min(GRACE_MS, acquisition.leftMs() / 2));
       question.isAwaited = false;
@@ -108,7 +114,7 @@ export class PlaceCheck {
         this.#finish(question);
       },
     );
-    const question: Question = { end, isAwaited: this.#isDue };
+    const question: Question = { key, end, isAwaited: this.#isDue };
     this.#question = question;
     this.#isDue = false;
     this.#rejection = undefined;
@@ -142,10 +148,15 @@ export class PlaceCheck {
     return reply;
   }
 
-  #noteSelect(database: number, reply: Promise<unknown>): void {
+  /** Lets the next lock ask, and ignores the answer to an earlier question. */
+  #askAgain(): void {
     this.#isDue = true;
     this.#question = undefined;
     this.#rejection = undefined;
+  }
+
+  #noteSelect(database: number, reply: Promise<unknown>): void {
+    this.#askAgain();
     const noteReply = (text: unknown): void => {
       if (`${text}` !== "OK") return;
       const hasLeft = database !== (this.#client.options.database || 0);

@@ -60,7 +60,7 @@ it("a client that was open before its node was made is asked once, with a key be
   const { client, node } = await createNode(new FakeClient({ url: URL }));
   await lockThrice(node);
   expect(client.calls.map(([command]) => command)).toEqual([
-    ["EVAL", expect.any(String), "1", expect.stringMatching(/^a:/), ":user"],
+    ["EVAL", expect.any(String), "1", expect.stringMatching(/^a:/), ":user", "2000"],
   ]);
 });
 
@@ -165,17 +165,20 @@ it("a client whose transaction is older than its node is asked again only after 
   expect(countQuestions(client)).toBe(2);
 });
 
-it("a client that blocks for longer than the marks last is asked again, and not refused", async () => {
+it("a client that blocks for longer than the marks last is refused only after a second question", async () => {
   const { client, node, own } = await createNode();
   own.answer = answerApart;
   const deliver = client.holdReply();
   askForLock(node);
   await vi.advanceTimersByTimeAsync(5_000);
-  client.holdReply();
+  const deliverSecond = client.holdReply();
   deliver(0);
-  await vi.advanceTimersByTimeAsync(0);
+  await vi.advanceTimersByTimeAsync(5_000);
   await lockThrice(node);
+  deliverSecond(0);
+  await vi.advanceTimersByTimeAsync(0);
   expect(countQuestions(client)).toBe(2);
+  expect(await peek(askForLock(node))).toMatchObject({ message: REFUSAL });
 });
 
 it("a client is asked again, and not refused, if our connection has answered after the marks expired", async () => {

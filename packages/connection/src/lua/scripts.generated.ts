@@ -5,8 +5,6 @@ type Script = { readonly sha: string; readonly lua: string };
 // Bundlers remove a call that is marked as pure if nothing uses its result. They would keep a concatenation.
 const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });
 
-export const MARK_TTL_MS = 2000;
-
 export const IS_IN_DATABASE: Script = /* @__PURE__ */ script(
   "46af0abe45abf85357508e0f7bb06b1a6767bb11",
   `local key = KEYS[1]
@@ -23,12 +21,13 @@ return 0
 );
 
 export const MEET: Script = /* @__PURE__ */ script(
-  "86f895c3c4bcd4db8b575f6cc2423e336b20b40d",
+  "479f6423be6db8399af14dc9c3d77cdcef1e3493",
   `local key = KEYS[1]
 local mark = ARGV[1]
+local ttlMs = ARGV[2]
 local found = redis.call('GET', key)
 if found and found ~= mark then return redis.call('DEL', key) end
-redis.call('SET', key, mark, 'PX', 2000)
+redis.call('SET', key, mark, 'PX', ttlMs)
 return 0
 `,
 );

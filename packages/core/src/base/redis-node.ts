@@ -17,7 +17,10 @@ export interface SendOptions {
    * so a spread copy of the options does not contain it.
    */
   readonly signal: AbortSignal;
-  /** Present if the command asks for a lock, or prepares that. Only drivers that check or prepare their client need it. */
+  /**
+   * Present if the command asks for a lock, or reads or stores the list of nodes for one. Only drivers that check or
+   * prepare their client need it.
+   */
   readonly acquisition?: Acquisition | undefined;
 }
 

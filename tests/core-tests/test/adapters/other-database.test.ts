@@ -79,7 +79,8 @@ describe.each(adapters)("$driver", ({ open }) => {
     redlock.on("attempt", ({ votes }) => grants.push(...votes.filter(wasSent)));
     await expect(runScheduled(redlock, "job", "run-1", work)).rejects.toThrow(REFUSAL);
     expect(grants).toEqual([]);
-    expect(warnings.join()).not.toContain("password");
+    await expect.poll(() => warnings).toEqual([expect.stringMatching(REFUSAL)]);
+    expect(warnings[0]).not.toContain("password");
   });
 
   it("locks that are held before select() can be extended, restored and released", async () => {
@@ -127,6 +128,30 @@ describe.each(drivers)("$driver", ({ driver, createClient }) => {
       await moved.select(3);
       await expect(createRedlock(nodeRedisNode(moved)).acquire("a")).rejects.toThrow(REFUSAL);
       expect(await createRedlock(nodeRedisNode(healthy)).using("a", work)).toBe("done");
+    },
+  );
+
+  it.each([
+    [
+      "denies the list of nodes",
+      "+@all ~lock:*",
+      (redlock) => runScheduled(redlock, "a", "1", work),
+    ],
+    [
+      "allows only a CounterElection",
+      "+evalsha +eval +time +pttl +pexpire +get +set +del +hget +hset +hincrby +select ~counter-election:*",
+      CALLS["CounterElection"],
+    ],
+  ] as [string, string, (typeof CALLS)[string]][])(
+    "a client that has called select() is refused if its ACL %s",
+    async (_, rules, call) => {
+      const server = await startServer();
+      await server.command("ACL", "SETUSER", "app", "-@all", "resetkeys", ...rules.split(" "));
+      const client = closing(createClient({ url: asApp(server) }));
+      await client.connect();
+      await client.select(3);
+      const node = nodeRedisNode(client);
+      await expect(call(createRedlock(node), node)).rejects.toThrow(REFUSAL);
     },
   );
 

@@ -50,7 +50,7 @@ const RELEASED_ACL = {
   writer: READ_WRITE,
   election: `${LOCKS} +time ~fence-4b6a:* ~term-0lqh:*`,
   "counter election":
-    "+evalsha +eval +time +pttl +pexpire +get +set +del +hget +hset +hincrby +select ~counter-election:*",
+    "+evalsha +eval +time +pttl +pexpire +del +hget +hset +hincrby +select ~counter-election:*",
 };
 
 const NEED_MORE_THAN_LOCKS: Kind[] = [
