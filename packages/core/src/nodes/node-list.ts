@@ -11,9 +11,9 @@ import type { NodeGroup } from "./node-group.ts";
 import { chooseList, countOwnLists, findConflict, type StoredList } from "./node-list-overlap.ts";
 import { replyText, sendCommand } from "./run-script.ts";
 
-/** After this time a client compares again if it is refused, or if a minority of its nodes has not answered. */
-const UNSETTLED_FOR_MS = 10_000;
-/** After this time a client compares again whose nodes grant locks, but do not show their lists. */
+/** After this time a refused client compares again. */
+const REFUSED_FOR_MS = 10_000;
+/** After this time a client asks the nodes again that have not answered. */
 const INCOMPLETE_FOR_MS = 1_000;
 /** How often a call in a Cloudflare Worker looks whether the comparison is over. */
 const WORKER_POLL_MS = 1;
@@ -26,6 +26,8 @@ export class NodeListCheck {
   readonly #nodeGroup: NodeGroup;
   /** The last answer of each node, so that a mismatch stays known while its node is down. */
   readonly #lists: StoredList[] = [];
+  /** The nodes on which this client has stored its list. That must not make it a majority against a late answer. */
+  readonly #written = new Set<number>();
   #refusal: Error | undefined;
   /** False until enough nodes have answered, and while a refused client compares again. */
   #isJudged = false;
@@ -113,6 +115,7 @@ export class NodeListCheck {
     const answered = new Set<number>();
     this.#dueMs = clock.monotonicMs() + 2 * roundTimeoutMs(nodes, settings);
     const reads = nodes.map(async (node, index) => {
+      if (!this.#needsReading(index)) return;
       this.#lists[index] = await this.#read(node, settings);
       answered.add(index);
       // Otherwise a slow node may be the only one that other clients use.
@@ -123,6 +126,11 @@ export class NodeListCheck {
       this.#store(answered, settings);
       this.#dueMs = clock.monotonicMs() + this.#validityMs(settings);
     });
+  }
+
+  #needsReading(index: number): boolean {
+    const hasAnswered = index in this.#lists;
+    return !hasAnswered || (this.#refusal !== undefined && !this.#written.has(index));
   }
 
   get #names(): string[] {
@@ -147,10 +155,10 @@ export class NodeListCheck {
   }
 
   #validityMs({ onNodeListMismatch }: Settings): number {
-    if (this.#refusal) return UNSETTLED_FOR_MS;
+    if (this.#refusal) return REFUSED_FOR_MS;
     if (!this.#isJudged) return this.#hasDelayedGrant ? INCOMPLETE_FOR_MS : 0;
-    // A silent node still needs this client's list, or it would not refuse a stray client.
-    return onNodeListMismatch === "refuse" && this.#silentNodes > 0 ? UNSETTLED_FOR_MS : Infinity;
+    const mayBeRefused = onNodeListMismatch === "refuse" && !this.#isAccepted();
+    return mayBeRefused && this.#silentNodes > 0 ? INCOMPLETE_FOR_MS : Infinity;
   }
 
   #judge(settings: Settings): void {
@@ -201,6 +209,7 @@ export class NodeListCheck {
     const command: Command = ["SET", NODE_LIST_PREFIX + settings.keyPrefix, list];
     this.#nodeGroup.nodes.forEach((node, index) => {
       if (!answered.has(index) || (this.#lists[index] ?? list) === list) return;
+      this.#written.add(index);
       this.#send(node, command, settings).catch(() => {});
     });
   }

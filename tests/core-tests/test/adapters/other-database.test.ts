@@ -43,7 +43,9 @@ const CALLS: Record<string, (redlock: Redlock, node: RedisNode) => Promise<unkno
   tryAcquireOrExtendByOwner: (redlock) => tryAcquireOrExtendByOwner(redlock, "a", BY_OWNER),
   once: (redlock) => once(redlock, "a", { keepMs: 30_000 }, work),
   Election: (redlock) => new Election(redlock, "a").run(work, { once: true }),
-  CounterElection: (_, node) => new CounterElection(node, "a").run(work, { once: true }),
+  // A term that stayed behind would keep a rival out until the test times out.
+  CounterElection: (_, node) =>
+    new CounterElection(node, "a", { termMs: 3_600_000 }).run(work, { once: true }),
 };
 
 describe.each(adapters)("$driver", ({ open }) => {
@@ -65,7 +67,7 @@ describe.each(adapters)("$driver", ({ open }) => {
       }
       await expect.poll(() => server.command("EXISTS", "lock:a")).toBe(0);
       const rival = open(server.url).createNode();
-      await new CounterElection(rival, "a").run(work, { once: true });
+      await new CounterElection(rival, "a", { officeDelayMs: 0 }).run(work, { once: true });
     },
   );
 

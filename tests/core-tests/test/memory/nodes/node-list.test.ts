@@ -355,11 +355,27 @@ it("a node that was down at the first lock gets the list later, and then refuses
   setup.node(0).listFault = refused;
   await useEach(setup, [client]);
   setup.node(0).listFault = undefined;
-  await setup.clock.advance(10_000);
+  await setup.clock.advance(1_000);
   await useEach(setup, [client]);
   expect(await setup.failure(createClient(setup, [1]).redlock.acquire("a"))).toMatchObject(
     MISMATCH,
   );
+});
+
+it("the list that a client has stored itself does not overrule a node that answers late", async () => {
+  const setup = createSetup(3);
+  await useEach(setup, [createClient(setup, [1])]);
+  const client = createClient(setup, [1, 2, 3]);
+  setup.node(0).listFault = refused;
+  await useEach(setup, [client]);
+  setup.node(0).listFault = undefined;
+  await setup.clock.advance(1_000);
+  await useEach(setup, [client]);
+  await setup.clock.advance(10_000);
+  expect(await setup.failure(client.redlock.acquire("a"))).toMatchObject(MISMATCH);
+  setup.node(0).memory.execute(["DEL", KEY]);
+  await setup.clock.advance(10_000);
+  await setup.run(client.redlock.using("a", () => {}));
 });
 
 it("a refused client remembers the list of a node that hangs", async () => {
