@@ -222,6 +222,7 @@ it("each command names the setting that a Cluster of one server needs, and works
     const { code, text } = await call(line, `${server.url}/1`);
     expect(text, line).toContain("Set cluster-announce-ip");
     expect(text, line).not.toContain("TLS");
+    expect(text.includes("without databases"), line).toBe(line === "doctor");
     expect(code, line).toBe(line === "doctor" ? 1 : 69);
   }
   await server.command("CONFIG", "SET", "cluster-announce-ip", server.host);
