@@ -26,8 +26,8 @@ export class NodeListCheck {
   readonly #nodeGroup: NodeGroup;
   /** The last answer of each node, so that a mismatch stays known while its node is down. */
   readonly #lists: StoredList[] = [];
-  /** The nodes on which this client has stored its list. That must not make it a majority against a late answer. */
-  readonly #written = new Set<number>();
+  /** The nodes that had no list before this client stored its own. They must not outvote a late answer. */
+  readonly #filled = new Set<number>();
   #refusal: Error | undefined;
   /** False until enough nodes have answered, and while a refused client compares again. */
   #isJudged = false;
@@ -130,7 +130,7 @@ export class NodeListCheck {
 
   #needsReading(index: number): boolean {
     const hasAnswered = index in this.#lists;
-    return !hasAnswered || (this.#refusal !== undefined && !this.#written.has(index));
+    return !hasAnswered || (this.#refusal !== undefined && !this.#filled.has(index));
   }
 
   get #names(): string[] {
@@ -209,7 +209,7 @@ export class NodeListCheck {
     const command: Command = ["SET", NODE_LIST_PREFIX + settings.keyPrefix, list];
     this.#nodeGroup.nodes.forEach((node, index) => {
       if (!answered.has(index) || (this.#lists[index] ?? list) === list) return;
-      this.#written.add(index);
+      if (this.#lists[index] === "") this.#filled.add(index);
       this.#send(node, command, settings).catch(() => {});
     });
   }
