@@ -18,8 +18,8 @@ export interface SendOptions {
    */
   readonly signal: AbortSignal;
   /**
-   * Present if the command asks for a lock, or reads or stores the list of nodes for one. Only drivers that check or
-   * prepare their client need it.
+   * Present if the command asks for a lock, or reads the list of nodes before a scheduled run. Only drivers that check
+   * or prepare their client need it.
    */
   readonly acquisition?: Acquisition | undefined;
 }

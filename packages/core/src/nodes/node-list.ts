@@ -1,6 +1,6 @@
 import { isUnreadable } from "../base/error-kinds.ts";
 import { NODE_LIST_PREFIX } from "../base/key-names.ts";
-import type { Command, RedisNode } from "../base/redis-node.ts";
+import type { Acquisition, Command, RedisNode } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import { atMost, keepProcessAlive } from "../runtime/clock.ts";
@@ -13,7 +13,7 @@ import { replyText, sendCommand } from "./run-script.ts";
 
 /** After this time a refused client compares again. */
 const REFUSED_FOR_MS = 10_000;
-/** After this time a client asks the nodes again that have not answered. */
+/** After this time a client compares again if a node has not answered. */
 const INCOMPLETE_FOR_MS = 1_000;
 /** How often a call in a Cloudflare Worker looks whether the comparison is over. */
 const WORKER_POLL_MS = 1;
@@ -52,23 +52,28 @@ export class NodeListCheck {
     return this.#refusal;
   }
 
-  /** Starts a comparison if one is due, and then returns it. */
-  compare(settings: Settings): Promise<void> | undefined {
+  /**
+   * Starts a comparison if one is due, and then returns it.
+   *
+   * @param acquisition - Lets the adapters check their clients with it, as they do with an attempt.
+   */
+  compare(settings: Settings, acquisition?: Acquisition): Promise<void> | undefined {
     if (settings.onNodeListMismatch === "ignore") this.#dueMs = Infinity;
     if (this.#nodeGroup.clock.monotonicMs() < this.#dueMs) return undefined;
     if (this.#refusal) {
       this.#isJudged = false;
       this.#isReported = false;
     }
-    this.#askNodes(settings);
+    this.#askNodes(settings, acquisition);
     return this.#comparison;
   }
 
   /** Waits until `refusal` is up to date, for a call that has sent nothing yet. */
   async compareFirst(settings: Settings): Promise<void> {
-    const own = this.compare(settings);
-    if (this.#mustWait(settings))
-      await keepProcessAlive(this.#nodeGroup.clock, this.#untilCompared(settings, own));
+    const { nodes, clock } = this.#nodeGroup;
+    const acquisition = describeAcquisition(clock, roundTimeoutMs(nodes, settings), () => false);
+    const own = this.compare(settings, acquisition);
+    if (this.#mustWait(settings)) await keepProcessAlive(clock, this.#untilCompared(settings, own));
   }
 
   /**
@@ -103,7 +108,7 @@ export class NodeListCheck {
   }
 
   /** Lets the calls go on as soon as no answer could refuse them. Slow nodes are still compared after that. */
-  #askNodes(settings: Settings): void {
+  #askNodes(settings: Settings, acquisition: Acquisition | undefined): void {
     const { nodes, clock } = this.#nodeGroup;
     const [comparison, resolve] = createDeferred<void>();
     const decide = (): void => {
@@ -115,8 +120,8 @@ export class NodeListCheck {
     const answered = new Set<number>();
     this.#dueMs = clock.monotonicMs() + 2 * roundTimeoutMs(nodes, settings);
     const reads = nodes.map(async (node, index) => {
-      if (!this.#needsReading(index)) return;
-      this.#lists[index] = await this.#read(node, settings);
+      if (this.#filled.has(index)) return;
+      this.#lists[index] = await this.#read(node, settings, acquisition);
       answered.add(index);
       // Otherwise a slow node may be the only one that other clients use.
       if (this.#isAccepted()) decide();
@@ -126,11 +131,6 @@ export class NodeListCheck {
       this.#store(answered, settings);
       this.#dueMs = clock.monotonicMs() + this.#validityMs(settings);
     });
-  }
-
-  #needsReading(index: number): boolean {
-    const hasAnswered = index in this.#lists;
-    return !hasAnswered || (this.#refusal !== undefined && !this.#filled.has(index));
   }
 
   get #names(): string[] {
@@ -193,8 +193,9 @@ export class NodeListCheck {
     events.emit("nodeListMismatch", { error });
   }
 
-  #read(node: RedisNode, settings: Settings): Promise<StoredList> {
-    return this.#send(node, ["GET", NODE_LIST_PREFIX + settings.keyPrefix], settings).then(
+  #read(node: RedisNode, settings: Settings, acquisition?: Acquisition): Promise<StoredList> {
+    const command: Command = ["GET", NODE_LIST_PREFIX + settings.keyPrefix];
+    return this.#send(node, command, settings, acquisition).then(
       (reply) => replyText(reply ?? ""),
       (error) => {
         if (isUnreadable(error)) return undefined;
@@ -215,13 +216,17 @@ export class NodeListCheck {
   }
 
   /** Sends a command to a node, and rejects if there is no answer in time. */
-  #send(node: RedisNode, command: Command, settings: Settings): Promise<unknown> {
+  #send(
+    node: RedisNode,
+    command: Command,
+    settings: Settings,
+    acquisition?: Acquisition,
+  ): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const options = new CommandOptions(command[1] as string);
-      const timeoutMs = roundTimeoutMs(this.#nodeGroup.nodes, settings);
-      // An adapter then checks its client with the comparison, so before the attempt of a scheduled run.
-      options.acquisition = describeAcquisition(this.#nodeGroup.clock, timeoutMs, () => false);
+      options.acquisition = acquisition;
       const answer = sendCommand(node, command, options);
+      const timeoutMs = roundTimeoutMs(this.#nodeGroup.nodes, settings);
       const openingMs = node.notReady ? Math.min(settings.waitMs, timeoutMs) : 0;
       const cancel = this.#nodeGroup.background.schedule(timeoutMs + openingMs, () => {
         const late = new Error("the answer is late");

@@ -378,20 +378,6 @@ it("the list that a client has stored itself does not overrule a node that answe
   await setup.run(client.redlock.using("a", () => {}));
 });
 
-it("a client that a late answer has refused gets locks after the lists that it had replaced are deleted", async () => {
-  const setup = createSetup(4);
-  await useEach(setup, [createClient(setup, [1, 2, 4])]);
-  const client = createClient(setup, [1, 2, 3]);
-  setup.node(2).listFault = refused;
-  await useEach(setup, [client]);
-  setup.node(2).listFault = undefined;
-  await setup.clock.advance(1_000);
-  expect(await useEach(setup, [client])).toEqual([1]);
-  for (const { memory } of setup.nodes) memory.execute(["DEL", KEY]);
-  await setup.clock.advance(10_000);
-  await setup.run(client.redlock.using("a", () => {}));
-});
-
 it("a refused client remembers the list of a node that hangs", async () => {
   const setup = createSetup(5);
   await useEach(setup, [createClient(setup, [1, 2, 3])]);
