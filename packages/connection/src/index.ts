@@ -4,7 +4,14 @@ export {
   describeSelect,
   haveSameKeys,
 } from "./database.ts";
-export type { Connection, ConnectionEvents, LockRequest, Master, UserClient } from "./driver.ts";
+export type {
+  Connection,
+  ConnectionEvents,
+  KnownMaster,
+  LockRequest,
+  Master,
+  UserClient,
+} from "./driver.ts";
 export {
   CLOSING_CAUSES,
   describeAttempt,
@@ -23,6 +30,7 @@ export { isNextTickFaked, nextTick } from "./runtime/next-tick.ts";
 export { isWorkerd, perRequest } from "./runtime/per-request.ts";
 export { after } from "./runtime/timer.ts";
 export { warnOnce } from "./runtime/warn.ts";
+export { KnownServers } from "./server-check/known-servers.ts";
 export { Subscriber } from "./subscriber.ts";
 export { Supervisor } from "./supervisor.ts";
 export { GRACE_MS, OPEN_TIMEOUT_MS, SILENCE_MS } from "./time-limits.ts";

@@ -1,5 +1,6 @@
 /** The options of a Redlock, except `signal`, which the configuration of an Upstash client also has. */
 const REDLOCK_OPTIONS = [
+  "allowEviction",
   "autoExtend",
   "clock",
   "driftFactor",

@@ -1,4 +1,3 @@
-import type { Command } from "@redlatch/core";
 import { isUnanswered } from "@redlatch/core/internal";
 import type { Connection, Connector } from "./driver.ts";
 import { STILL_CONNECTING } from "./errors.ts";
@@ -25,10 +24,13 @@ export class OwnConnection {
   readonly driver: Connection;
   /** Resolves when the attempt to connect is over, also if it has failed. */
   readonly attempt: Promise<void>;
+  /** Called when the watched command has got a reply. */
+  onAnswer: ((key: string, sentMs: number) => void) | undefined;
   readonly #listeners: Listeners;
   #cause: unknown;
   #pendingCount = 0;
   #watched: WatchedCommand | undefined;
+  #closedSilentSinceMs: number | undefined;
   #state: "opening" | "open" | "draining" | "closed" = "opening";
   #endAttempt = (): void => {};
 
@@ -71,13 +73,28 @@ export class OwnConnection {
     return this.#watched;
   }
 
-  /** @param onError - Works like a `catch` on the result, without another promise for each command. */
-  send(command: Command, key: string, onError: (error: unknown) => unknown): Promise<unknown> {
+  /** Since when it is closed, or a command is unanswered. Infinity if neither is so. */
+  get silentSinceMs(): number {
+    return this.#closedSilentSinceMs ?? this.#watched?.sentMs ?? Infinity;
+  }
+
+  /**
+   * Watches a command that has just been sent on `driver`, and passes its reply on.
+   *
+   * @param onError - Works like a `catch` on the result, without another promise for each command.
+   */
+  watch(
+    key: string,
+    answer: Promise<unknown>,
+    onError: (error: unknown) => unknown,
+  ): Promise<unknown> {
     const isWatched = !this.#watched;
     this.#watched ??= { key, sentMs: performance.now(), isGivenUp: false };
+    const { sentMs } = this.#watched;
     this.#pendingCount++;
-    return this.driver.send(command, key).then(
+    return answer.then(
       (reply) => {
+        if (isWatched) this.onAnswer?.(key, sentMs);
         this.#endCommand({ isWatched, isAnswered: true });
         return reply;
       },
@@ -103,6 +120,7 @@ export class OwnConnection {
     if (this.#state === "closed") return;
     this.#state = "closed";
     this.#cause = cause;
+    this.#closedSilentSinceMs = this.#watched?.sentMs ?? performance.now();
     this.driver.close();
     this.#endAttempt();
     this.#listeners.onClose?.();

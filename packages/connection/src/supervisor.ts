@@ -5,6 +5,8 @@ import type { Replication } from "./replicas/replication.ts";
 import { requireReplicas } from "./replicas/require-replicas.ts";
 import { isWorkerd, perRequest } from "./runtime/per-request.ts";
 import { Sender } from "./sender.ts";
+import { KnownServers } from "./server-check/known-servers.ts";
+import { ServerChecks } from "./server-check/server-checks.ts";
 import { Subscriber } from "./subscriber.ts";
 
 /** The connections that an adapter keeps beside one client of the user. All nodes of that client share them. */
@@ -15,12 +17,22 @@ export class Supervisor {
   readonly #isWorkerd = isWorkerd();
   #hasSent = false;
 
-  constructor(userClient: UserClient, replication: Replication | undefined) {
+  /** @param servers - Pass it if other supervisors serve the same node, before or beside this one. */
+  constructor(
+    userClient: UserClient,
+    replication: Replication | undefined,
+    servers: KnownServers = new KnownServers(),
+  ) {
     const client = replication ? requireReplicas(userClient, replication) : userClient;
     this.#client = client;
     this.#sender = perRequest(() => {
-      const onReplacement = (): void => this.#subscriber().reopen();
-      return new Sender(client, new LockConnection(client, onReplacement));
+      // In workerd each request has a new connection, and knows nothing of earlier ones.
+      const checks = this.#isWorkerd ? undefined : new ServerChecks(client, servers);
+      const connection = new LockConnection(client, (adopted, previous) => {
+        checks?.add(adopted);
+        if (previous) this.#subscriber().reopen();
+      });
+      return new Sender(client, connection, checks);
     });
     this.#subscriber = perRequest(() => new Subscriber(client));
   }

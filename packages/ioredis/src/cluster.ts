@@ -1,4 +1,4 @@
-import { type Connection, computeHashSlot, type Master } from "@redlatch/connection";
+import { type Connection, computeHashSlot, type KnownMaster } from "@redlatch/connection";
 import type { Command } from "@redlatch/core";
 import { markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
@@ -10,24 +10,40 @@ import { unrefSubscriber } from "./sockets/unref.ts";
 export function routeCluster(
   cluster: Driver,
 ): Pick<Connection, "send" | "findMaster" | "subscribe"> {
-  const masters = new WeakMap<Driver, Master>();
+  const masters = new WeakMap<Driver, KnownMaster>();
+  const getMaster = (node: Driver): KnownMaster => {
+    if (!masters.has(node)) masters.set(node, followMaster(node));
+    return masters.get(node) as KnownMaster;
+  };
+  const findMaster = (key: string): KnownMaster | undefined => {
+    const slot = computeHashSlot((cluster.options.keyPrefix ?? "") + key);
+    const address = cluster.slots?.[slot]?.[0];
+    return cluster
+      .nodes("master")
+      .map(getMaster)
+      .find((master) => master.address === address);
+  };
   return {
     send: (command) => send(cluster, command),
-    findMaster(key) {
-      const slot = computeHashSlot((cluster.options.keyPrefix ?? "") + key);
-      const address = cluster.slots?.[slot]?.[0];
-      const node = cluster
-        .nodes("master")
-        .find(({ options }) => `${options.host}:${options.port}` === address);
-      if (!node) return undefined;
-      if (!masters.has(node)) masters.set(node, { send: (command) => send(node, command) });
-      return masters.get(node);
-    },
+    // ioredis does not document `slots`. Without it, the Cluster routes all commands.
+    ...(Array.isArray(cluster.slots) && { findMaster }),
     async subscribe(channel) {
       await cluster.subscribe(channel).catch(reportLoss);
       unrefSubscriber(cluster);
       passKeepAliveToSubscriber(cluster);
     },
+  };
+}
+
+function followMaster(node: Driver): KnownMaster {
+  let endMs = Infinity;
+  node.on("end", () => {
+    endMs = performance.now();
+  });
+  return {
+    address: `${node.options.host}:${node.options.port}`,
+    send: (command) => send(node, command),
+    readEndMs: () => endMs,
   };
 }
 

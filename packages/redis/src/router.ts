@@ -12,7 +12,13 @@ import {
   type Supervisor,
 } from "@redlatch/connection";
 import type { Command, SendOptions } from "@redlatch/core";
-import { errorFields, isNotSent, isRedirection, removePassword } from "@redlatch/core/internal";
+import {
+  errorFields,
+  isMoved,
+  isNotSent,
+  isRedirection,
+  removePassword,
+} from "@redlatch/core/internal";
 import { CACHE_REFUSAL, hasCache } from "./cache.ts";
 import {
   borrowClient,
@@ -104,12 +110,14 @@ export class Router {
       return await this.#lastUsed.send(command, options, name);
     } catch (error) {
       if (isCluster(driver) && isRedirection(error)) {
-        // The command was not executed. The driver finds the new place of the key.
+        // The command was not executed. The driver finds the new place of the key, but would neither wait for the
+        // replicas nor check the server. If that matters, it only gets a command that makes it update its slots.
+        if (this.#replication || (options.serverCheck && isMoved(error))) {
+          await driver.sendCommand(options.key, IS_READONLY, ["PTTL", options.key]);
+          if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
+        }
         if (!this.#replication)
           return driver.sendCommand(options.key, IS_READONLY, command, PLAIN_REPLY);
-        // It would not wait for the replicas, so it only gets a command that makes it update its slots.
-        await driver.sendCommand(options.key, IS_READONLY, ["PTTL", options.key]);
-        if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
       }
       if (!isNotSent(error) || master.isOpen) throw error;
       // The pool no longer needed that client and closed it before our connection was open.

@@ -91,7 +91,7 @@ function refuseWrongDatabases(failures: readonly Failure[], nodeCount: number): 
 function createRedlock(nodes: readonly RedisNode[], settings: RedlockOptions): Redlock {
   try {
     // The default TTL would be refused under a shorter restart guard.
-    const ttlMs = settings.restartGuard?.maxTtlMs;
+    const ttlMs = settings.restartGuard ? settings.restartGuard.maxTtlMs : undefined;
     const redlock = new Redlock(nodes, { ...settings, ttlMs });
     // Otherwise the core prints warnings. Commands say themselves which servers fail, and if a lock is lost.
     redlock.on("error", () => {});

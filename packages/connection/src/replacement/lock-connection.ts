@@ -25,6 +25,9 @@ export interface CloseOptions {
   readonly drainMs?: number | undefined;
 }
 
+/** Called when a connection begins to carry the commands. It may lead to another server than the previous one. */
+type OnAdoption = (connection: OwnConnection, previous: OwnConnection | undefined) => void;
+
 /**
  * Decides which connection carries the lock commands. Commands drive everything: they open the connection, check an idle
  * one, and replace one that is silent or leads to an old primary. The client's reconnect delay plays no part.
@@ -32,7 +35,7 @@ export interface CloseOptions {
 export class LockConnection {
   readonly #waiting = new WaitingCommands();
   readonly #client: UserClient;
-  readonly #onReplacement: () => void;
+  readonly #onAdoption: OnAdoption;
   readonly #candidates: Candidates;
   readonly #replicaBackoff = new Backoff(REFUSED_RETRY_MS);
   readonly #searchBackoff = new Backoff(REFUSED_RETRY_MS, MAX_REFUSED_RETRY_MS);
@@ -46,10 +49,9 @@ export class LockConnection {
   #search: Promise<void> | undefined;
   #cancelClose = (): void => {};
 
-  /** @param onReplacement - Called when a new connection takes the place of another. It may lead to another server. */
-  constructor(client: UserClient, onReplacement: () => void) {
+  constructor(client: UserClient, onAdoption: OnAdoption) {
     this.#client = client;
-    this.#onReplacement = onReplacement;
+    this.#onAdoption = onAdoption;
     this.#candidates = new Candidates(client, {
       takesAnyConnection: () => !this.#current?.isReady || !this.#waiting.isEmpty,
       onOverdue: () => {
@@ -215,8 +217,8 @@ export class LockConnection {
     if (previous) {
       previous.drain();
       this.#replaced = [...this.#replaced, previous].filter(({ isClosed }) => !isClosed);
-      this.#onReplacement();
     }
+    this.#onAdoption(candidate, previous);
     this.#current = candidate;
     this.#forgetFailure();
     this.#usedMs = performance.now();

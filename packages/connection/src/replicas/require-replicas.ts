@@ -1,6 +1,7 @@
 import type { Command } from "@redlatch/core";
-import { isMoved, markNotSent } from "@redlatch/core/internal";
-import type { Connection, Master, UserClient } from "../driver.ts";
+import { markNotSent, NODES_READ_SERVER } from "@redlatch/core/internal";
+import type { Connection, KnownMaster, Master, UserClient } from "../driver.ts";
+import { runOnMaster } from "../run-on-master.ts";
 import { Acknowledgements } from "./acknowledgements.ts";
 import type { Replication } from "./replication.ts";
 
@@ -23,11 +24,20 @@ function awaitReplicas(
   const byMaster = new WeakMap<Master, Acknowledgements>();
   let lastUsed: Acknowledgements | undefined;
   const sendTo = (master: Master, script: Command, key: string): Promise<unknown> => {
+    if (!isVote(script)) return master.send(script, key);
     lastUsed = byMaster.get(master) ?? new Acknowledgements(master, replication, keyPrefix);
     byMaster.set(master, lastUsed);
     return lastUsed.send(script, key);
   };
+  const replicated = new WeakMap<Master, KnownMaster>();
+  const findMaster = (key: string): KnownMaster | undefined => {
+    const master = connection.findMaster?.(key);
+    if (master && !replicated.has(master))
+      replicated.set(master, { ...master, send: (script, key) => sendTo(master, script, key) });
+    return master && replicated.get(master);
+  };
   return {
+    ...(connection.findMaster && { findMaster }),
     subscribe: (channel) => connection.subscribe(channel),
     unsubscribe: (channel) => connection.unsubscribe(channel),
     close: () => connection.close(),
@@ -40,30 +50,18 @@ function awaitReplicas(
         : undefined;
     },
     send(command, firstKey) {
-      const [name, _script, _keyCount, key] = command;
-      // Every vote is the reply to a script.
-      if (!name.startsWith("EVAL") || key === undefined) return connection.send(command, firstKey);
+      if (!isVote(command)) return connection.send(command, firstKey);
+      const [, , , key = firstKey] = command;
       if (!connection.findMaster) return sendTo(connection, command, key);
-      return runOnMaster(connection, key, (master) => sendTo(master, command, key));
+      // A Cluster would pass a script and its WAIT to different servers.
+      return runOnMaster(connection, key, (master) => {
+        if (master) return sendTo(master, command, key);
+        throw markNotSent(new Error("no connection to the master of the key"));
+      });
     },
   };
 }
 
-/** Sends straight to the master of a key, because a Cluster would pass a script and its WAIT to different servers. */
-async function runOnMaster(
-  cluster: Connection,
-  key: string,
-  send: (master: Master) => Promise<unknown>,
-): Promise<unknown> {
-  const known = cluster.findMaster?.(key);
-  try {
-    if (known) return await send(known);
-  } catch (error) {
-    if (!isMoved(error)) throw error;
-  }
-  // The Cluster follows the redirection of this command, and so connects to the master.
-  await cluster.send(["PTTL", key], key);
-  const master = cluster.findMaster?.(key);
-  if (master) return send(master);
-  throw markNotSent(new Error("no connection to the master of the key"));
-}
+/** Every vote is the reply to a script. A reading of the server is none, and must not depend on the replicas. */
+const isVote = ([name, script, _keyCount, key]: Command): boolean =>
+  name.startsWith("EVAL") && key !== undefined && script !== NODES_READ_SERVER.lua;

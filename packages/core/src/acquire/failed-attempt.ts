@@ -38,7 +38,7 @@ export function findBlockingVote(
   return matching.length > spareNodes ? matching[spareNodes] : undefined;
 }
 
-/** Whether the restart guard keeps so many nodes from voting that nobody can get the lock. */
+/** Whether so many nodes are in quarantine that nobody can get the lock. */
 export const isBlockedByQuarantine = (failure: FailedAttempt): boolean =>
   findBlockingVote(failure, (vote) => "quarantinedMs" in vote) !== undefined;
 

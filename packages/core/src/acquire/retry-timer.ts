@@ -1,4 +1,5 @@
 import { roundTimeoutMs } from "../base/settings.ts";
+import { untilQuarantineEndsMs } from "../base/vote.ts";
 import { backoffMs, FAILURES_UNTIL_LONGEST, splitVoteDelayMs } from "../waiting/backoff.ts";
 import type { Call } from "./call.ts";
 import {
@@ -122,6 +123,7 @@ export class RetryTimer {
     // A quarantine lasts for seconds, so the delay need not grow step by step.
     if (isBlockedByQuarantine(failure)) this.#failures = FAILURES_UNTIL_LONGEST;
     const attemptMs = attemptDurationMs(this.#call, failure);
-    return backoffMs(this.#call.settings, this.#failures++, attemptMs, uniform);
+    const delayMs = backoffMs(this.#call.settings, this.#failures++, attemptMs, uniform);
+    return Math.min(delayMs, untilQuarantineEndsMs(failure.votes));
   }
 }

@@ -1,11 +1,14 @@
 import type { Engine } from "../acquire/engine.ts";
+import type { ServerCheck } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { findHolder, type Holder, quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
 import { readLineStatuses } from "../line/lines.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
+import { failedVote, requestVote } from "../nodes/run-script.ts";
+import { choosePauseMs } from "../nodes/server-check.ts";
 import { examineAll } from "../quorum/restart-guard.ts";
-import { runOnAllNodes } from "../quorum/send-round.ts";
+import { sendRound } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";
 import { hideFromLogs } from "../runtime/hide-from-logs.ts";
 
@@ -22,7 +25,7 @@ export type NodeInspection =
       readonly quarantinedMs?: number;
     }
   | { readonly node: string; readonly state: "failed"; readonly cause: Error }
-  /** With `restartGuard`: the node has no key, but may have forgotten locks. It abstains for this many milliseconds. */
+  /** The node has no key, but may have forgotten locks. It abstains for this many milliseconds. */
   | { readonly node: string; readonly state: "quarantined"; readonly quarantinedMs: number };
 
 /** Result of `inspect`. `console.log` does not show its tokens, but its JSON has them. */
@@ -50,18 +53,27 @@ export async function inspect(
   const mutex = new MutexPrimitive([resource], settings);
   // No key has a new token, so the nodes report every holder as another client.
   const contents = { value: settings.random.token(), fence: undefined };
-  const round = runOnAllNodes(
-    engine.nodeGroup,
+  const pauses = new Map<string, Vote>();
+  const serverCheck: ServerCheck = {
+    pauseMs: choosePauseMs(settings),
+    report: (node, abstention) => pauses.set(node, failedVote(node, abstention)),
+  };
+  const round = sendRound(engine.nodeGroup, {
+    key: mutex.key,
     settings,
-    (node) => ({
-      ...engine.lines.addVisit(node, mutex.read(node, contents), { lines: lines ?? mutex.lines }),
-      isRepeatable: true,
-    }),
-    needsEveryVote,
-  );
+    hasEnoughVotes: needsEveryVote,
+    send(node, _, onVote, options) {
+      const read = mutex.read(node, contents);
+      const command = engine.lines.addVisit(node, read, { lines: lines ?? mutex.lines });
+      options.serverCheck = serverCheck;
+      requestVote(node, { ...command, isRepeatable: true }, options, onVote);
+    },
+  });
   await round.complete();
   const guards = settings.restartGuard ? await examineAll(engine.nodeGroup, settings) : [];
-  const nodes = round.votes.map((vote, index) => toNodeInspection(vote, guards[index]));
+  const nodes = round.votes.map((vote, index) =>
+    toNodeInspection(vote, guards[index] ?? pauses.get(vote.node)),
+  );
   const { nodes: names, id: _, ...holder } = findHolder(round.votes);
   hideFromLogs(holder, "token");
   const quorum = quorumSize(round.nodes);

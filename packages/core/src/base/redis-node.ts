@@ -22,6 +22,26 @@ export interface SendOptions {
    * or prepare their client need it.
    */
   readonly acquisition?: Acquisition | undefined;
+  /**
+   * Present if the command asks for a new lock, or inspects one. Adapters with their own connection act on it.
+   *
+   * @internal
+   */
+  readonly serverCheck?: ServerCheck | undefined;
+}
+
+/**
+ * When a node abstains from a new lock. The adapter passes that on as the options of `lua/include/server-check.lua`.
+ *
+ * @internal
+ */
+export interface ServerCheck {
+  /** For how long it abstains after a restart or failover, in milliseconds. */
+  readonly pauseMs: number;
+  /** It abstains if at least this much is at risk of eviction (`lua/include/eviction.lua`). */
+  readonly refusedRisk?: number | undefined;
+  /** If present, the command only reads. The adapter then passes the error of a node that abstains to this function. */
+  readonly report?: (node: string, abstention: Error) => void;
 }
 
 /** Tells a driver when to bring its client's reads up to date, so that a new holder sees the previous one's writes. */

@@ -50,7 +50,7 @@ export interface FailedVote {
    * answer. Absent if the node or its driver has answered with an error.
    */
   readonly reason?: "timeout" | "skipped" | "cancelled";
-  /** With `restartGuard`, if the node may have forgotten locks: how long it abstains, in milliseconds. */
+  /** If the node may have forgotten locks, as after a restart: how long it abstains, in milliseconds. */
   readonly quarantinedMs?: number;
 }
 
@@ -61,6 +61,10 @@ export const isSkipped = (vote: Vote): boolean =>
 /** Whether neither the node nor its driver has answered. If the command was sent, it may still run. */
 export const hasNoReplyYet = (vote: Vote): boolean =>
   vote.outcome === "failed" && vote.reason !== undefined;
+
+/** How long it takes until the first of the nodes in quarantine votes again. Infinity if there are none. */
+export const untilQuarantineEndsMs = (votes: readonly Vote[]): number =>
+  Math.min(...votes.map((vote) => (vote as FailedVote).quarantinedMs ?? Infinity));
 
 /** The answer of one node. */
 export type Vote = GrantedVote | DeniedVote | FailedVote;

@@ -1,10 +1,11 @@
-import type { Acquisition, SendOptions } from "../base/redis-node.ts";
+import type { Acquisition, SendOptions, ServerCheck } from "../base/redis-node.ts";
 import type { ScriptForm } from "./script.ts";
 
 /** What a driver receives in addition to a command. */
 export class CommandOptions implements SendOptions {
   readonly key: string;
   acquisition: Acquisition | undefined;
+  serverCheck: ServerCheck | undefined;
   /** Called when a command is sent again, because the node did not know its script. */
   onResend: (() => void) | undefined;
   #controller: AbortController | undefined;

@@ -3,6 +3,7 @@
 -- quarantine. If the marker is missing, too new or that of another server, the node abstains from new locks.
 --
 -- Options: `guard` is the setup, which is `<maxTtlMs>:` or `<maxTtlMs>-durable:`. `quarantine` is its length in ms.
+--- @include server-check
 
 -- The shortest quarantine with fencing. An old token may have been 10 s ahead of the clock, and a new one may be 10 s
 -- behind. The other 10 s are for differences between the nodes' clocks.
@@ -57,18 +58,17 @@ end
 -- Calls `acquire(ahead)` and returns its results: the reply, and the number of the key that is taken.
 --
 -- A node that abstains leaves all free keys to others. It still names a holder. If there is none, it replies with the
--- error `UNGUARDED <server id>`.
+-- error `UNGUARDED <server id>`, or with that of server-check.lua.
 local function acquireWithGuard(markerKey, options, ahead, acquire)
-  if not options.guard then return acquire(ahead) end
-
-  local quarantineMs = tonumber(options.quarantine)
-  local marker = readMarker(markerKey, options.guard)
-  local abstains = marker.ageMs < quarantineMs
-  local reply, taken = acquire(abstains and math.huge or ahead)
-  if abstains and not taken then return redis.error_reply(UNGUARDED .. marker.serverId) end
+  local marker = options.guard and readMarker(markerKey, options.guard)
+  local quarantineMs = marker and tonumber(options.quarantine)
+  local isQuarantined = marker and marker.ageMs < quarantineMs
+  local abstention = isQuarantined and redis.error_reply(UNGUARDED .. marker.serverId) or checkServer(options)
+  local reply, taken = acquire(abstention and math.huge or ahead)
+  if abstention and not taken then return abstention end
 
   -- The time is removed from the marker when not even the quarantine of a client with fencing can last any longer.
-  if marker.nowMs and marker.ageMs > quarantineMs + FENCES_LOST_MS then
+  if marker and marker.nowMs and marker.ageMs > quarantineMs + FENCES_LOST_MS then
     redis.call('SET', markerKey, marker.expected)
   end
   return reply, taken

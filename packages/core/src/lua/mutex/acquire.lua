@@ -1,7 +1,8 @@
 -- Takes a lock on one or several resources, unless another client holds one of them or waits ahead in the line.
 --
 -- KEYS:  the key of each resource, sorted. Then the keys of the options (include/arguments.lua).
--- ARGV:  the value (`token` or `token:owner`) and the TTL in ms. Options: fencing, the restart guard, the line.
+-- ARGV:  the value (`token` or `token:owner`) and the TTL in ms. Options: fencing, the restart guard, the server
+--        check, the line.
 -- Reply: 1, or `again` if we had the keys already. With fencing also `fence <number>` or `again <number>`.
 --        A denial is `held <remaining ms> <value>`, or 0 if the lock is left to an earlier waiter. With a line, it
 --        begins with the status of that (include/visit.lua).
@@ -15,9 +16,9 @@ if hasOnlyLine and not redis.pcall('GET', KEYS[2]) and redis.call('SET', KEYS[1]
   return 1
 end
 
--- A command with a single key has no options.
+-- A command without options needs no line.
 --- @include set-keys
-if #KEYS == 1 then return (setKeys(KEYS, value, ttl, 0)) end
+if #KEYS == 1 and #ARGV == 2 then return (setKeys(KEYS, value, ttl, 0)) end
 
 --- @include arguments
 --- @include acquire-keys

@@ -3,7 +3,8 @@
 -- takes more.
 --
 -- KEYS:  the permits, in the client's order of preference. Then the keys of the options (include/arguments.lua).
--- ARGV:  the value and the TTL in ms. Options: `weight` unless it is 1, fencing, the restart guard, the line.
+-- ARGV:  the value and the TTL in ms. Options: `weight` unless it is 1, fencing, the restart guard, the server
+--        check, the line.
 -- Reply: `<numbers of the permits in KEYS, joined by _>/<reply of mutex/acquire.lua>`, or 0 if the free permits are left
 --        to others. If too few are free: `<hash of all holders>/held <remaining ms> <value>`, of the permit that expires
 --        first. With a line, a denial begins with the status of that (include/visit.lua).

@@ -2,7 +2,7 @@
 --
 -- KEYS:  the lock, its readers, and its waiting writers (announce-writer.lua). Then the keys of the options
 --        (include/arguments.lua).
--- ARGV:  the reader's value and its TTL in ms. Options: the restart guard, the line.
+-- ARGV:  the reader's value and its TTL in ms. Options: the restart guard, the server check, the line.
 -- Reply: 1, or `again` if the reader was there already. A denial is `held <remaining ms> <the writer's value>`,
 --        `held <remaining ms> waiting` if a writer has announced itself, or 0 if one stands ahead in the line.
 --        With a line, a denial begins with the status of that (include/visit.lua).

@@ -1,0 +1,16 @@
+import { LOCKS_AT_RISK, markQuarantined } from "@redlatch/core/internal";
+import type { Eviction } from "./reading.ts";
+
+/** The error of a node whose server has restarted or failed over. */
+export function quarantineError(leftMs: number): Error {
+  const why = `quarantined for another ${leftMs} ms: it has restarted or failed over, and may have forgotten locks that are still in use. Wait, or turn this pause off with restartGuard: false`;
+  return markQuarantined(new Error(why), leftMs);
+}
+
+/** The error of a server that is about to evict. It begins like that of a full server, and has the same effects. */
+export function evictionError({ policy, risk }: Eviction): Error {
+  const victims = risk >= LOCKS_AT_RISK ? "locks that are still held" : "the results of once";
+  return new Error(
+    `OOM the server is nearly full, and its maxmemory-policy ${policy} may evict ${victims}. Free some memory, or use a server with noeviction. If the work may overlap or repeat, set allowEviction`,
+  );
+}

@@ -1,0 +1,178 @@
+import type { Command } from "@redlatch/core";
+import {
+  ABSTAINS,
+  cannotStore,
+  errorText,
+  isRedirection,
+  isReplica,
+  isServerError,
+  markRepeatable,
+  type ServerCheck,
+  wasRejectedBeforeWriting,
+} from "@redlatch/core/internal";
+import type { KnownMaster } from "../driver.ts";
+import { evictionError, quarantineError } from "./abstention.ts";
+import type { KnownServers } from "./known-servers.ts";
+import { type Eviction, readServer } from "./reading.ts";
+import type { Contact, ServerHistory } from "./server-history.ts";
+
+/** How often a server that may evict is read while it gets new locks. */
+const READ_EVERY_MS = 1_000;
+/** An older reading says too little about the memory, so scripts look for themselves until the next one arrives. */
+const OUTDATED_MS = 2 * READ_EVERY_MS;
+
+/**
+ * Keeps the server of one connection from granting locks after a restart or failover, or while it may evict them.
+ *
+ * No command waits for a reading. An acquisition that is sent beside one gets options with which its script abstains in
+ * case of doubt. The reading then says why, or lets the core send the acquisition again.
+ */
+export class CheckedServer implements Contact {
+  readonly openedMs: number = performance.now();
+  readonly #servers: KnownServers;
+  readonly #master: KnownMaster;
+  readonly #history: ServerHistory;
+  #answeredMs = -Infinity;
+  #givenUpMs = Infinity;
+  /** When the last reading has arrived. Undefined before the first one. */
+  #readMs: number | undefined;
+  #hasFailedToRead = false;
+  #eviction: Eviction | undefined;
+  /** The reading in flight. */
+  #reading: Promise<void> | undefined;
+
+  constructor(servers: KnownServers, master: KnownMaster) {
+    this.#servers = servers;
+    this.#master = master;
+    this.#history = servers.find(master.address);
+    this.#history.add(this);
+  }
+
+  get answeredMs(): number {
+    return this.#answeredMs;
+  }
+
+  get endedMs(): number {
+    return Math.min(this.#givenUpMs, this.#master.readEndMs());
+  }
+
+  /** Whether its readings may be those of an earlier server, so that a new object has to take its place. */
+  get isObsolete(): boolean {
+    return this.#givenUpMs < Infinity || this.#history !== this.#servers.find(this.#master.address);
+  }
+
+  /** Call it if the driver may have reconnected by itself. */
+  giveUp(): void {
+    if (this.#readMs !== undefined) this.#givenUpMs = performance.now();
+  }
+
+  /** Notes that the server has answered a command. That counts only once a reading has said which server it is. */
+  noteAnswer(key: string, sentMs: number): void {
+    if (this.#readMs !== undefined) this.#answeredMs = Math.max(this.#answeredMs, sentMs);
+    else if (this.#history.run) this.#read(key);
+  }
+
+  /** Sends an acquisition, or a command that inspects a lock. */
+  send(command: Command, key: string, check: ServerCheck, nodeName: string): Promise<unknown> {
+    if (check.report) return this.#inspect(command, key, check, nodeName);
+    const master = this.#master;
+    const nowMs = performance.now();
+    const reading = this.#isDue(check, nowMs) ? this.#read(key) : undefined;
+    const options = this.#chooseOptions(check, nowMs);
+    if (!options) return master.send(command, key);
+    return master.send([...command, ...options], key).catch(async (error) => {
+      if (!errorText(error).includes(ABSTAINS)) throw error;
+      await reading;
+      this.noteAnswer(key, nowMs);
+      const abstention = this.#findAbstention(check, performance.now());
+      throw abstention ?? markRepeatable(new Error("the server was still being checked"));
+    });
+  }
+
+  async #inspect(
+    command: Command,
+    key: string,
+    check: ServerCheck,
+    nodeName: string,
+  ): Promise<unknown> {
+    const isInDoubt = this.#suspectChange(check, performance.now()).length > 0;
+    const reading = isInDoubt ? this.#read(key).catch(() => {}) : undefined;
+    const reply = await this.#master.send(command, key);
+    await reading;
+    const abstention = this.#findAbstention(check, performance.now());
+    if (abstention) check.report?.(nodeName, abstention);
+    return reply;
+  }
+
+  #isDue({ refusedRisk }: ServerCheck, nowMs: number): boolean {
+    if (this.#readMs === undefined) return true;
+    const repeats = this.#hasFailedToRead || (this.#eviction && refusedRisk !== undefined);
+    return Boolean(repeats) && nowMs - this.#readMs >= READ_EVERY_MS;
+  }
+
+  /** The options of the core's `lua/include/server-check.lua`. Undefined if the server may grant the lock. */
+  #chooseOptions(check: ServerCheck, nowMs: number): string[] | undefined {
+    const { refusedRisk } = check;
+    const isOutdated =
+      this.#readMs === undefined || (this.#eviction && nowMs - this.#readMs > OUTDATED_MS);
+    if (this.#pauseLeftMs(check, nowMs) > 0 || (!isOutdated && this.#isTooFull(check)))
+      return ["abstains", "1"];
+    if (!isOutdated || this.#servers.isUnreadable) return undefined;
+    const risk = refusedRisk === undefined ? [] : ["risk", `${refusedRisk}`];
+    const options = [...risk, ...this.#suspectChange(check, nowMs)];
+    return options.length > 0 ? options : undefined;
+  }
+
+  #suspectChange({ pauseMs }: ServerCheck, nowMs: number): string[] {
+    if (pauseMs === 0 || this.#readMs !== undefined) return [];
+    return this.#servers.suspectChange(this.#master.address, this, nowMs - pauseMs);
+  }
+
+  #findAbstention(check: ServerCheck, nowMs: number): Error | undefined {
+    if (this.#eviction && this.#isTooFull(check)) return evictionError(this.#eviction);
+    const leftMs = this.#pauseLeftMs(check, nowMs);
+    return leftMs > 0 ? quarantineError(Math.ceil(leftMs)) : undefined;
+  }
+
+  #pauseLeftMs({ pauseMs }: ServerCheck, nowMs: number): number {
+    return this.#history.changedMs + pauseMs - nowMs;
+  }
+
+  #isTooFull({ refusedRisk = Infinity }: ServerCheck): boolean {
+    return this.#eviction !== undefined && this.#eviction.risk >= refusedRisk;
+  }
+
+  /** Starts a reading, unless one is in flight. Rejects if the server cannot answer at the moment. */
+  #read(key: string): Promise<void> {
+    if (this.#reading) return this.#reading;
+    const reading = this.#readAndCompare(this.#servers.key ?? key);
+    const end = (): void => {
+      this.#reading = undefined;
+    };
+    reading.then(end, end);
+    this.#reading = reading;
+    return reading;
+  }
+
+  async #readAndCompare(key: string): Promise<void> {
+    const servers = this.#servers;
+    const { address } = this.#master;
+    const sentMs = performance.now();
+    const reading = await readServer(this.#master, key, address === "").catch(ignoreRefusal);
+    this.#readMs = performance.now();
+    this.#hasFailedToRead = !reading;
+    this.#eviction = reading?.eviction;
+    servers.isUnreadable = !reading?.run && !reading?.eviction;
+    if (!reading?.run) return;
+    if (address === "") servers.key = key;
+    servers.compare(address, reading.run, this);
+    this.#answeredMs = Math.max(this.#answeredMs, sentMs);
+  }
+}
+
+/** Locks go on if an ACL or a proxy refuses the reading itself. Other errors would also fail the lock. */
+function ignoreRefusal(error: unknown): undefined {
+  const failsLocks = wasRejectedBeforeWriting(error) || isRedirection(error) || isReplica(error);
+  if (failsLocks || cannotStore(error) || !isServerError(error)) throw error;
+  return undefined;
+}

@@ -1,0 +1,65 @@
+import { NODES_READ_SERVER, replyText } from "@redlatch/core/internal";
+import type { Master } from "../driver.ts";
+
+/** One run of a server, from its start to its end. */
+export interface Run {
+  readonly id: string;
+  /** The server has started between these times, by `performance.now()`. */
+  readonly earliestStartMs: number;
+  readonly latestStartMs: number;
+  /** Changes at each start and promotion, and also when a master gets its first replica. */
+  readonly replicationId: string | undefined;
+  /** Whether the server has had a replica lately, so that the next one will not change its replication ID. */
+  readonly hasBacklog: boolean;
+  /** If the server was promoted: the replication ID of its former master. */
+  readonly formerMasterId: string | undefined;
+}
+
+export interface Eviction {
+  readonly policy: string;
+  /** What is at risk now: a level of the core's `lua/include/eviction.lua`, or 0. */
+  readonly risk: number;
+}
+
+/** What a server says about itself. It is empty if the server refuses INFO. */
+export interface Reading {
+  readonly run?: Run | undefined;
+  /** Absent if the server never evicts. */
+  readonly eviction?: Eviction | undefined;
+}
+
+/** What `INFO replication` contains on a server that was never promoted. */
+export const NEVER_PROMOTED = "second_repl_offset:-1";
+
+/**
+ * Asks in a script, because twemproxy closes a connection that gets INFO.
+ *
+ * @param isRouted - Whether a proxy may need `key` to choose a server. A Cluster would redirect it.
+ */
+export async function readServer(master: Master, key: string, isRouted: boolean): Promise<Reading> {
+  const keys = isRouted ? [key] : [];
+  const sentMs = performance.now();
+  const reply = await master.send(["EVAL", NODES_READ_SERVER.lua, `${keys.length}`, ...keys], key);
+  const info = replyText(reply ?? "");
+  const policy = readField(info, "maxmemory_policy");
+  const risk = Number(readField(info, "eviction_risk"));
+  return { run: parseRun(info, sentMs), eviction: policy ? { policy, risk } : undefined };
+}
+
+function parseRun(info: string, sentMs: number): Run | undefined {
+  const id = readField(info, "run_id");
+  const uptimeMs = Number(readField(info, "uptime_in_seconds")) * 1_000;
+  if (!id || Number.isNaN(uptimeMs)) return undefined;
+  return {
+    id,
+    // The uptime counts the changes of the clock's second, so it can be wrong by a second either way.
+    earliestStartMs: sentMs - uptimeMs - 1_000,
+    latestStartMs: performance.now() - Math.max(0, uptimeMs - 1_000),
+    replicationId: readField(info, "master_replid"),
+    hasBacklog: readField(info, "repl_backlog_active") === "1",
+    formerMasterId: info.includes(NEVER_PROMOTED) ? undefined : readField(info, "master_replid2"),
+  };
+}
+
+const readField = (info: string, name: string): string | undefined =>
+  new RegExp(`^${name}:(\\S+)`, "m").exec(info)?.[1];

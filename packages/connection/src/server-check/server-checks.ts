@@ -1,0 +1,109 @@
+import type { Command } from "@redlatch/core";
+import {
+  isMoved,
+  isMovingSlot,
+  isNotSent,
+  isRedirection,
+  isServerError,
+  isUnknownScript,
+  type ServerCheck,
+} from "@redlatch/core/internal";
+import type { Connection, KnownMaster, UserClient } from "../driver.ts";
+import type { OwnConnection } from "../own-connection.ts";
+import { runOnMaster } from "../run-on-master.ts";
+import { CheckedServer } from "./checked-server.ts";
+import type { KnownServers } from "./known-servers.ts";
+
+/** Finds the server that a command goes to, so that it is checked before it grants a lock. */
+export class ServerChecks {
+  readonly #client: UserClient;
+  readonly #servers: KnownServers;
+  readonly #checked = new WeakMap<OwnConnection | KnownMaster, CheckedServer>();
+
+  constructor(client: UserClient, servers: KnownServers) {
+    this.#client = client;
+    this.#servers = servers;
+  }
+
+  /** Call it when a connection begins to carry the commands. Its lifetime can reveal a restart before the first lock. */
+  add(connection: OwnConnection): void {
+    if (!this.#isCluster) this.#findServer(connection);
+    connection.onAnswer = (key, sentMs) => this.#noteAnswer(connection, key, sentMs);
+  }
+
+  send(
+    connection: OwnConnection,
+    command: Command,
+    key: string,
+    check: ServerCheck,
+    nodeName: string,
+  ): Promise<unknown> {
+    if (this.#isCluster)
+      return this.#sendToCluster(connection.driver, command, key, check, nodeName);
+    return this.#findServer(connection).send(command, key, check, nodeName);
+  }
+
+  /** A driver that keeps no order may reconnect by itself. Only its errors and forgotten scripts hint at that. */
+  noteError(connection: OwnConnection, error: unknown): void {
+    if (!this.#client.hasSeveralMasters || this.#isCluster || isNotSent(error)) return;
+    if (isUnknownScript(error) || !isServerError(error)) this.#findServer(connection).giveUp();
+  }
+
+  /** Whether a connection leads to a whole Cluster. node-redis has one for each master instead. */
+  get #isCluster(): boolean {
+    return this.#client.isInCluster && this.#client.hasSeveralMasters;
+  }
+
+  #noteAnswer(connection: OwnConnection, key: string, sentMs: number): void {
+    const master = connection.driver.findMaster?.(key);
+    if (master) this.#findMaster(master).noteAnswer(key, sentMs);
+    else if (!this.#isCluster) this.#findServer(connection).noteAnswer(key, sentMs);
+  }
+
+  async #sendToCluster(
+    cluster: Connection,
+    command: Command,
+    key: string,
+    check: ServerCheck,
+    nodeName: string,
+  ): Promise<unknown> {
+    if (!cluster.findMaster) return cluster.send(command, key);
+    return runOnMaster(cluster, key, async (master) => {
+      if (!master) return cluster.send(command, key);
+      const server = this.#findMaster(master);
+      const sentMs = performance.now();
+      try {
+        const reply = await server.send(command, key, check, nodeName);
+        server.noteAnswer(key, sentMs);
+        return reply;
+      } catch (error) {
+        // While a slot moves, only the Cluster can find its keys.
+        const isMoving = isMovingSlot(error) || (isRedirection(error) && !isMoved(error));
+        if (isMoving) return cluster.send(command, key);
+        throw error;
+      }
+    });
+  }
+
+  #findServer(connection: OwnConnection): CheckedServer {
+    const known = this.#checked.get(connection);
+    if (known && !known.isObsolete) return known;
+    const { isInCluster, name } = this.#client;
+    return this.#add(connection, {
+      address: isInCluster ? name : "",
+      send: (command, key) => connection.driver.send(command, key),
+      readEndMs: () => connection.silentSinceMs,
+    });
+  }
+
+  #findMaster(master: KnownMaster): CheckedServer {
+    const known = this.#checked.get(master);
+    return known && !known.isObsolete ? known : this.#add(master, master);
+  }
+
+  #add(owner: OwnConnection | KnownMaster, master: KnownMaster): CheckedServer {
+    const server = new CheckedServer(this.#servers, master);
+    this.#checked.set(owner, server);
+    return server;
+  }
+}

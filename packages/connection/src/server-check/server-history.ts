@@ -1,0 +1,77 @@
+import { MAX_PAUSE_MS } from "@redlatch/core/internal";
+import type { Run } from "./reading.ts";
+
+/** When a connection has shown that its server runs. Times are those of `performance.now()`. */
+export interface Contact {
+  readonly openedMs: number;
+  readonly answeredMs: number;
+  /** Infinity while it works. */
+  readonly endedMs: number;
+}
+
+/** A proxy without a server accepts connections, too, but soon closes them. */
+const SHORTEST_CONTACT_MS = 1_000;
+
+/** What this process knows about the servers behind one address, and when one has replaced another. */
+export class ServerHistory {
+  /** The run that was read last, and the connection that has read it. */
+  #known: { readonly run: Run; readonly contact: Contact } | undefined;
+  /** The connections since then. They may have led to that run or to a later one. */
+  #unread: Contact[] = [];
+  #changedMs = -Infinity;
+
+  get run(): Run | undefined {
+    return this.#known?.run;
+  }
+
+  /** When the known run has last answered. */
+  get answeredMs(): number {
+    return this.#known?.contact.answeredMs ?? -Infinity;
+  }
+
+  /** When the previous run was last known to run. */
+  get changedMs(): number {
+    return this.#changedMs;
+  }
+
+  add(contact: Contact): void {
+    const oldestMs = performance.now() - MAX_PAUSE_MS;
+    this.#unread = [...this.#unread.filter(({ endedMs }) => endedMs > oldestMs), contact];
+  }
+
+  /** Whether the first reading of `contact` could show a change after `sinceMs`. */
+  mayHaveChanged(contact: Contact, sinceMs: number): boolean {
+    const now = performance.now();
+    return this.#listEarlier(contact, now).some(({ endedMs }) => endedMs > sinceMs);
+  }
+
+  /** Compares the run that `contact` has read with what is known. */
+  compare(run: Run, contact: Contact): void {
+    // A replaced connection may still answer.
+    if (this.#known && contact.openedMs < this.#known.contact.openedMs) return;
+    if (run.id !== this.run?.id) {
+      // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
+      // an idle connection to a dead or demoted master may have lasted until now.
+      const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
+      const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
+      this.noteChange(Math.max(restartMs, this.answeredMs));
+    }
+    this.#known = { run, contact };
+    this.#unread = this.#unread.filter(({ openedMs }) => openedMs > contact.openedMs);
+  }
+
+  noteChange(changedMs: number): void {
+    this.#changedMs = Math.max(this.#changedMs, changedMs);
+  }
+
+  /** The connections that have led to a server before `beforeMs`, except for the unread `current` one. */
+  #listEarlier(current: Contact, beforeMs: number): Contact[] {
+    const unread = this.#unread.filter(
+      (contact) =>
+        contact !== current &&
+        contact.openedMs < beforeMs &&
+        contact.endedMs - contact.openedMs > SHORTEST_CONTACT_MS,
+    );
+    return this.#known ? [this.#known.contact, ...unread] : unread;
+  }
+}

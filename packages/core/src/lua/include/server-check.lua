@@ -1,0 +1,22 @@
+-- An adapter adds these options to an acquisition while it knows that the server must not grant a lock, or while it
+-- waits for the reply of nodes/read-server.lua to find that out. So the server abstains without setting a key, and
+-- without another round trip.
+--
+--   abstains   the node abstains in any case
+--   expects    the node abstains unless `INFO replication` contains this text
+--   risk       the node abstains if at least this much is at risk of eviction (eviction.lua)
+--- @include eviction
+
+-- What the error of a node that abstains begins with.
+--- @export
+local ABSTAINS = 'ABSTAINS '
+
+-- Returns the error with which the node abstains, if it has to.
+local function checkServer(options)
+  local abstains = options.abstains or (options.risk and readEvictionRisk() >= tonumber(options.risk))
+  if options.expects and not abstains then
+    local info = redis.pcall('INFO', 'replication')
+    abstains = type(info) ~= 'string' or not info:find(options.expects, 1, true)
+  end
+  return abstains and redis.error_reply(ABSTAINS .. 'from new locks')
+end
