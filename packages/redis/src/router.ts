@@ -11,13 +11,14 @@ import {
   Subscriber,
   type Supervisor,
 } from "@redlatch/connection";
-import type { Command, SendOptions } from "@redlatch/core";
+import type { Command } from "@redlatch/core";
 import {
   errorFields,
   isMoved,
   isNotSent,
   isRedirection,
   removePassword,
+  type SendOptions,
 } from "@redlatch/core/internal";
 import { CACHE_REFUSAL, hasCache } from "./cache.ts";
 import {

@@ -30,11 +30,7 @@ export interface SendOptions {
   readonly serverCheck?: ServerCheck | undefined;
 }
 
-/**
- * When a node abstains from a new lock. The adapter passes that on as the options of `lua/include/server-check.lua`.
- *
- * @internal
- */
+/** When a node abstains from a new lock. The adapter passes that on as the options of `lua/include/server-check.lua`. */
 export interface ServerCheck {
   /** For how long it abstains after a restart or failover, in milliseconds. */
   readonly pauseMs: number;
