@@ -1,5 +1,5 @@
 import type { Command } from "@redlatch/core";
-import type { Connection, ConnectionEvents, Master, UserClient } from "../src/index.ts";
+import type { Connection, ConnectionEvents, KnownMaster, UserClient } from "../src/index.ts";
 
 /** A reply that does not come. */
 export const never = (): Promise<never> => new Promise(() => {});
@@ -9,7 +9,9 @@ export const delay = (ms: number, reply: unknown = 1) => {
   return () => new Promise((resolve) => setTimeout(resolve, ms, reply));
 };
 
-export class FakeServer implements Master {
+export class FakeServer implements KnownMaster {
+  readonly address = "";
+  readonly readEndMs = () => Infinity;
   /** How long it takes to accept or refuse a connection. It may be Infinity. */
   handshakeMs = 0;
   /** The error with which it refuses new connections. */
@@ -50,7 +52,7 @@ export class FakeServer implements Master {
 export class FakeConnection implements Connection {
   isReady = false;
   notReady: string | undefined;
-  findMaster?: (key: string) => Master | undefined;
+  findMaster?: (key: string) => KnownMaster | undefined;
   closeCount = 0;
   readonly startedMs = performance.now();
   readonly sent: { command: Command; key: string }[] = [];

@@ -299,7 +299,7 @@ it.each([
   { maxTtlMs: 10_000, durble: true },
 ])("the restart guard %j is refused", (restartGuard) => {
   const wrong = () => createSetup(1).redlock({ restartGuard: restartGuard as never });
-  expect(wrong).toThrow(/^restartGuard must be \{ maxTtlMs, durable\? \}/);
+  expect(wrong).toThrow(/^restartGuard must be false, or \{ maxTtlMs, durable\? \}/);
 });
 
 it("trustNodes is refused without the restart guard", async () => {

@@ -1,0 +1,214 @@
+import type { Command } from "@redlatch/core";
+import { LOCKS_AT_RISK, NODES_READ_SERVER } from "@redlatch/core/internal";
+import { expect, it } from "vitest";
+import type { KnownMaster, UserClient } from "../src/index.ts";
+import { FakeServer } from "./fake-driver.ts";
+import { pass, peek, useFakeTime } from "./fake-time.ts";
+import { LOADING, superviseConnected } from "./supervise.ts";
+
+// The arithmetic of the pause, on fake time. The tests with real servers are in real-servers/server-check.
+
+useFakeTime();
+
+const PAUSE_MS = 10_000;
+const HOUR_MS = 3_600_000;
+
+const isReading = ([, script]: Command) => script === NODES_READ_SERVER.lua;
+const countReadings = ({ commands }: FakeServer) => commands.filter(isReading).length;
+
+/** A server that answers readings, and follows the options of an acquisition. */
+function startRun(id: string, { ageMs = 0, formerMaster = "", hasBacklog = true } = {}) {
+  const startMs = performance.now() - ageMs;
+  const readInfo = () =>
+    [
+      `run_id:${id}`,
+      `uptime_in_seconds:${Math.floor((performance.now() - startMs) / 1_000)}`,
+      `master_replid:${id}`,
+      `master_replid2:${formerMaster || 0}`,
+      `second_repl_offset:${formerMaster ? 1 : -1}`,
+      `repl_backlog_active:${Number(hasBacklog)}`,
+    ].join("\r\n");
+  const acquire = (command: Command) => {
+    const expected = command.includes("expects") ? command[command.indexOf("expects") + 1]! : "";
+    const abstains = command.includes("abstains") || !readInfo().includes(expected);
+    return abstains ? new Error("ABSTAINS from new locks") : 1;
+  };
+  return new FakeServer({ EVAL: readInfo, EVALSHA: acquire });
+}
+
+async function connectTo(server: FakeServer, options: Partial<UserClient> = {}) {
+  const supervised = await superviseConnected({ ...options, server } as Partial<UserClient>);
+  const { supervisor, client, connections } = supervised;
+  const serverCheck = { pauseMs: PAUSE_MS, refusedRisk: LOCKS_AT_RISK };
+  const attempt = (key: string) => {
+    const options = { key, signal: new AbortController().signal, serverCheck };
+    return peek(supervisor.send(["EVALSHA", "sha", "1", key], options, "node"));
+  };
+  return {
+    ...supervised,
+    attempt,
+    /** Asks for a lock as the core does. Resolves with how long the node abstains, or 0. */
+    async lock(key = "a") {
+      let outcome = await attempt(key);
+      if (Object(outcome).isRepeatable) outcome = await attempt(key);
+      return outcome === 1 ? 0 : (Object(outcome).quarantinedMs ?? outcome);
+    },
+    lose: () => connections.at(-1)!.lose(),
+    async reconnect(next = client.server) {
+      client.server = next;
+      supervisor.open();
+      await pass();
+    },
+  };
+}
+
+it.each([
+  [0, PAUSE_MS],
+  [4_000, 6_000],
+  [PAUSE_MS, 0],
+])("after an outage of %i ms, a restarted server abstains for %i ms", async (outageMs, leftMs) => {
+  const { lock, lose, reconnect } = await connectTo(startRun("old"));
+  await lock();
+  await pass(HOUR_MS);
+  lose();
+  await pass(outageMs);
+  await reconnect(startRun("new"));
+  expect(await lock()).toBe(leftMs);
+  await pass(leftMs);
+  expect(await lock()).toBe(0);
+});
+
+it("the time in which a server has hung counts towards the pause", async () => {
+  const old = startRun("old");
+  const { lock, send, lose, reconnect } = await connectTo(old);
+  await lock();
+  old.hang();
+  void send();
+  await pass(7_000);
+  lose();
+  await reconnect(startRun("new"));
+  expect(await lock()).toBe(3_000);
+});
+
+it("a restart causes no pause later, even if the connection has only just noticed it", async () => {
+  const { lock, lose, reconnect } = await connectTo(startRun("old"));
+  await lock();
+  await pass(HOUR_MS);
+  lose();
+  await reconnect(startRun("new", { ageMs: 12_000 }));
+  expect(await lock()).toBe(0);
+});
+
+it("after a failover the pause counts from the last answer, also over a later connection", async () => {
+  const { lock, send, lose, reconnect } = await connectTo(startRun("old"));
+  await lock();
+  lose();
+  await reconnect();
+  await pass(20_000);
+  await peek(send());
+  await pass(3_000);
+  lose();
+  await reconnect(startRun("replica", { ageMs: HOUR_MS }));
+  expect(await lock()).toBe(7_000);
+});
+
+it("a process that has never locked notices a restart, even two connections later", async () => {
+  const { lock, lose, reconnect } = await connectTo(startRun("old"));
+  await pass(5_000);
+  lose();
+  await reconnect(startRun("new"));
+  await pass(2_000);
+  lose();
+  await reconnect();
+  expect(await lock()).toBe(8_000);
+});
+
+it("connections that a proxy has closed for lack of a server do not make a new server wait", async () => {
+  const { lock, lose, reconnect } = await connectTo(new FakeServer());
+  for (let attempt = 0; attempt < 20; attempt++) {
+    lose();
+    await pass(200);
+    await reconnect();
+  }
+  lose();
+  await reconnect(startRun("first"));
+  expect(await lock()).toBe(0);
+});
+
+it("the first lock after a mere reconnection is granted without being sent again", async () => {
+  const server = startRun("same");
+  const { lock, attempt, lose, reconnect } = await connectTo(server);
+  await lock();
+  lose();
+  await reconnect();
+  expect(await attempt("a")).toBe(1);
+  await pass(5_000);
+  expect(await attempt("a")).toBe(1);
+  expect(countReadings(server)).toBe(2);
+});
+
+it("all readings have the key of the first, because a proxy chooses its server by the key", async () => {
+  const { lock, lose, reconnect, connections } = await connectTo(startRun("same"));
+  await lock("a");
+  lose();
+  await reconnect();
+  await lock("b");
+  expect(connections[1]!.log).toEqual(["EVAL a", "EVALSHA b"]);
+});
+
+it("a server that was still loading at its reading is read again, and abstains", async () => {
+  const { lock, lose, reconnect } = await connectTo(startRun("old"));
+  await lock();
+  lose();
+  const restarted = startRun("new");
+  const { EVAL } = restarted.replies;
+  restarted.replies["EVAL"] = new Error(LOADING);
+  await reconnect(restarted);
+  void lock();
+  await pass(1_000);
+  restarted.replies["EVAL"] = EVAL;
+  expect(await lock()).toBe(9_000);
+});
+
+it("locks go on if the reading is forbidden, and it is repeated only once a second", async () => {
+  const server = startRun("same");
+  server.replies["EVAL"] = new Error("NOPERM No permissions to access a key");
+  const { lock } = await connectTo(server);
+  expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 1]);
+  await pass(1_000);
+  expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 2]);
+});
+
+/** A Cluster in which each key has the master that `place` has given it. */
+async function connectToCluster() {
+  const connected = await connectTo(new FakeServer(), {
+    isInCluster: true,
+    hasSeveralMasters: true,
+  });
+  const masters = new Map<string, KnownMaster>();
+  connected.first.findMaster = (key) => masters.get(key);
+  const place = (key: string, address: string, server: FakeServer) =>
+    masters.set(key, {
+      address,
+      send: (command) => server.send(command),
+      readEndMs: () => Infinity,
+    });
+  return { ...connected, place };
+}
+
+it.each([
+  ["its replica", true, "first", PAUSE_MS],
+  ["a replica that it has got after its reading", false, "unknown", PAUSE_MS],
+  ["a new shard", true, "", 0],
+  ["the former replica of another master", true, "unknown", 0],
+])(
+  "if a master's slot goes to %s, only that pauses, or nothing",
+  async (_, hasBacklog, formerMaster, leftMs) => {
+    const { lock, place } = await connectToCluster();
+    place("a", "host:1", startRun("first", { hasBacklog }));
+    place("b", "host:2", startRun("second"));
+    expect([await lock("a"), await lock("b")]).toEqual([0, 0]);
+    place("a", "host:3", startRun("third", { ageMs: HOUR_MS, formerMaster }));
+    expect([await lock("a"), await lock("b")]).toEqual([leftMs, 0]);
+  },
+);

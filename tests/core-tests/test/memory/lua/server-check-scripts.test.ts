@@ -1,0 +1,146 @@
+import { beforeEach, describe, expect, it } from "vitest";
+import { LINE, proposal, ScriptNode, scripts, waiter } from "./setup.ts";
+
+const { LOCKS_AT_RISK, RESULTS_AT_RISK } = scripts;
+
+let node: ScriptNode;
+beforeEach(() => {
+  node = new ScriptNode();
+});
+
+/** Gives scripts these fields of INFO, by section. The server refuses other sections. */
+function setInfo(sections: Record<string, Record<string, string | number>>) {
+  const branches = Object.entries(sections).map(([section, fields]) => {
+    const lines = Object.entries(fields).map(([name, value]) => `${name}:${value}\r\n`);
+    return `if key == '${section}' then return ${JSON.stringify(`# ${section}\r\n${lines.join("")}`)} end`;
+  });
+  node.intercept(`if command == 'INFO' then ${branches.join(" ")} return {err = 'NOPERM'} end`);
+}
+
+const memory = (policy: string, used: number, more = {}) => ({
+  used_memory: used,
+  maxmemory: 1_000,
+  maxmemory_policy: policy,
+  ...more,
+});
+const database = (keys: number, expires: number) => `keys=${keys},expires=${expires},avg_ttl=0`;
+const readServer = () => `${node.run(scripts.NODES_READ_SERVER, [])}`;
+
+const expectAbstention = (run: () => unknown) =>
+  node.expectNoChange(() => expect(run).toThrow(/^ABSTAINS /));
+
+describe.each([
+  { kind: "a mutex", script: scripts.MUTEX_ACQUIRE, keys: ["lock"], options: [] },
+  {
+    kind: "a mutex with a line",
+    script: scripts.MUTEX_ACQUIRE,
+    keys: ["lock", "line"],
+    options: LINE,
+  },
+  { kind: "a waiter", script: scripts.MUTEX_ACQUIRE, keys: ["lock", "line"], options: waiter(1) },
+  {
+    kind: "a fenced mutex",
+    script: scripts.MUTEX_ACQUIRE,
+    keys: ["lock", "fence"],
+    options: proposal("42"),
+  },
+  { kind: "a permit", script: scripts.PERMIT_ACQUIRE, keys: ["lock"], options: [] },
+  {
+    kind: "a read lock",
+    script: scripts.READER_ACQUIRE,
+    keys: ["lock", "readers", "writers"],
+    options: [],
+  },
+  {
+    kind: "the lock of once",
+    script: scripts.ONCE_ACQUIRE,
+    keys: ["lock", "fence", "record"],
+    options: [...proposal("42"), "grants", "without result"],
+  },
+])("$kind", ({ kind, script, keys, options }) => {
+  const take =
+    (...check: (string | number)[]) =>
+    () =>
+      node.run(script, keys, "mine", 1_000, ...options, ...check);
+
+  it(`a node that is told to abstain sets no key for ${kind}`, () => {
+    expectAbstention(take("abstains", 1));
+  });
+
+  it(`a node that abstains from ${kind} still names another holder`, () => {
+    node.set("lock", "other", 500);
+    expect(take("abstains", 1)()).toMatch(/held 500 other$/);
+  });
+
+  it(`only the expected server grants ${kind}`, () => {
+    const expectingA = take("expects", "master_replid:a");
+    setInfo({});
+    expectAbstention(expectingA);
+    setInfo({ replication: { master_replid: "b", master_replid2: "a" } });
+    expectAbstention(expectingA);
+    setInfo({ replication: { master_replid: "a" } });
+    expectingA();
+    expect(node.dump()["lock"]?.remainingMs).toBe(1_000);
+  });
+
+  it(`a full cache grants ${kind} only if the client accepts the risk for results`, () => {
+    setInfo({ memory: memory("allkeys-lru", 1_000), keyspace: { db0: database(1_000, 0) } });
+    expectAbstention(take("risk", RESULTS_AT_RISK));
+    take("risk", LOCKS_AT_RISK)();
+    expect(node.dump()["lock"]?.remainingMs).toBe(1_000);
+  });
+});
+
+it("a node that abstains returns the result of once, but not an expired one", () => {
+  const keys = ["lock", "fence", "record"];
+  const options = [...proposal("42"), "grants", "without result", "abstains", 1];
+  const ask = () => node.run(scripts.ONCE_ACQUIRE, keys, "mine", 1_000, ...options);
+  node.set("record", "7 100 paid", 500);
+  node.expectNoChange(() => expect(ask()).toBe("500 7 100 paid\n0"));
+  node.advance(400);
+  expectAbstention(ask);
+});
+
+it.each([
+  ["volatile-ttl", 949, [database(0, 0)], 0],
+  ["volatile-ttl", 950, [database(5_000, 5_000)], LOCKS_AT_RISK],
+  ["allkeys-lfu", 950, [database(5_000, 5_000)], LOCKS_AT_RISK],
+  ["allkeys-random", 950, [database(5_000, 5_000)], LOCKS_AT_RISK],
+  ["allkeys-lru", 950, [], LOCKS_AT_RISK],
+  ["allkeys-lru", 950, [database(999, 0)], LOCKS_AT_RISK],
+  ["allkeys-lru", 950, [database(500, 0), database(500, 0)], RESULTS_AT_RISK],
+  ["volatile-lru", 950, [database(5_000, 999)], LOCKS_AT_RISK],
+  ["volatile-lru", 950, [database(5_000, 999), database(1, 1)], RESULTS_AT_RISK],
+])("under %s, with %i of 1,000 bytes and %j, the risk is %i", (policy, used, databases, risk) => {
+  const keyspace = Object.fromEntries(databases.map((text, index) => [`db${index}`, text]));
+  setInfo({ server: {}, memory: memory(policy, used), keyspace });
+  expect(readServer()).toContain(`\neviction_risk:${risk}\nmaxmemory_policy:${policy}`);
+});
+
+it("the buffers of replicas do not make a server full", () => {
+  setInfo({
+    server: {},
+    memory: memory("volatile-ttl", 1_200, { mem_not_counted_for_evict: 251 }),
+  });
+  expect(readServer()).toContain("eviction_risk:0");
+});
+
+it.each([
+  ["has the policy noeviction", memory("noeviction", 1_000)],
+  ["has no limit", memory("volatile-ttl", 1_000, { maxmemory: 0 })],
+  ["lacks the fields", { used_memory: 1_000 }],
+])("a server that %s reports its run, and nothing about eviction", (_, fields) => {
+  setInfo({ server: { run_id: "a" }, replication: { master_replid: "b" }, memory: fields });
+  expect(readServer()).toBe("# server\r\nrun_id:a\r\n# replication\r\nmaster_replid:b\r\n");
+});
+
+it("a server that refuses INFO reports nothing, and grants locks whatever the risk", () => {
+  node.forbid("INFO");
+  expect(readServer()).toBe("");
+  expect(node.run(scripts.MUTEX_ACQUIRE, ["lock"], "mine", 1_000, "risk", RESULTS_AT_RISK)).toBe(1);
+});
+
+it("a replica rejects the reading as it would a lock", () => {
+  setInfo({ server: { run_id: "a" }, replication: { role: "slave" } });
+  expect(readServer).toThrow(/^READONLY /);
+});
