@@ -187,27 +187,37 @@ async function connectToCluster() {
   });
   const masters = new Map<string, KnownMaster>();
   connected.first.findMaster = (key) => masters.get(key);
-  const place = (key: string, address: string, server: FakeServer) =>
-    masters.set(key, {
-      address,
-      send: (command) => server.send(command),
-      readEndMs: () => Infinity,
-    });
+  /** Returns a function that ends the connection to this master. */
+  const place = (key: string, address: string, server: FakeServer) => {
+    let endMs = Infinity;
+    masters.set(key, { address, send: (command) => server.send(command), readEndMs: () => endMs });
+    return () => {
+      endMs = performance.now();
+    };
+  };
   return { ...connected, place };
 }
 
 it.each([
-  ["its replica", true, "first", PAUSE_MS],
-  ["a replica that it has got after its reading", false, "unknown", PAUSE_MS],
-  ["a new shard", true, "", 0],
-  ["the former replica of another master", true, "unknown", 0],
+  { to: "its replica", formerMaster: "first", leftMs: 9_000 },
+  {
+    to: "a replica that a dead master got after its reading",
+    hasBacklog: false,
+    isDead: true,
+    leftMs: 9_000,
+  },
+  { to: "a new shard", formerMaster: "", leftMs: 0 },
+  { to: "the former replica of another master", leftMs: 0 },
+  { to: "a promoted server, from a master without replicas", hasBacklog: false, leftMs: 0 },
 ])(
-  "if a master's slot goes to %s, only that pauses, or nothing",
-  async (_, hasBacklog, formerMaster, leftMs) => {
+  "a slot that goes to $to pauses for $leftMs ms, and other slots do not",
+  async ({ hasBacklog = true, isDead, formerMaster = "unknown", leftMs }) => {
     const { lock, place } = await connectToCluster();
-    place("a", "host:1", startRun("first", { hasBacklog }));
+    const endFirst = place("a", "host:1", startRun("first", { hasBacklog }));
     place("b", "host:2", startRun("second"));
     expect([await lock("a"), await lock("b")]).toEqual([0, 0]);
+    if (isDead) endFirst();
+    await pass(1_000);
     place("a", "host:3", startRun("third", { ageMs: HOUR_MS, formerMaster }));
     expect([await lock("a"), await lock("b")]).toEqual([leftMs, 0]);
   },

@@ -1,3 +1,4 @@
+import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
 
@@ -43,8 +44,7 @@ export class KnownServers {
   #followFailover(address: string, { formerMasterId }: Run): void {
     const others = this.#listOthers(address);
     const former = others.find(([, { run }]) => run?.replicationId === formerMasterId);
-    // A master that had no replica at its reading has got another ID since, so it may be the former one.
-    const candidates = former ? [former] : others.filter(([, { run }]) => run && !run.hasBacklog);
+    const candidates = former ? [former] : others.filter(([, other]) => mayBeReplaced(other));
     for (const [, { answeredMs }] of candidates) this.find(address).noteChange(answeredMs);
     if (former) this.#histories.delete(former[0]);
   }
@@ -53,3 +53,7 @@ export class KnownServers {
     return [...this.#histories].filter(([other]) => other !== address);
   }
 }
+
+/** A master that had no replica at its reading has got another replication ID since. So only its silence tells. */
+const mayBeReplaced = ({ run, endedMs }: ServerHistory): boolean =>
+  !run?.hasBacklog && performance.now() - endedMs > GRACE_MS;

@@ -29,6 +29,11 @@ export class ServerHistory {
     return this.#known?.contact.answeredMs ?? -Infinity;
   }
 
+  /** Since when the connection to the known run is lost or silent. */
+  get endedMs(): number {
+    return this.#known?.contact.endedMs ?? Infinity;
+  }
+
   /** When the previous run was last known to run. */
   get changedMs(): number {
     return this.#changedMs;

@@ -7,7 +7,7 @@
 --   guard   the marker of the restart guard (restart-guard.lua)
 --   lines   as many lines of waiters as its value says (visit.lua)
 --
--- An option that is not used has no key and causes no command.
+-- The options of server-check.lua have no keys. An option that is not used has no key and causes no command.
 
 -- Returns the options by name. Their values are strings.
 local function readOptions(argv)
