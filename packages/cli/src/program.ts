@@ -11,7 +11,7 @@ import { watchCommand } from "./commands/watch.ts";
 import { checkNodesArgument } from "./connection/options.ts";
 import { EXIT_CODES } from "./errors/exit-codes.ts";
 import { ExitError } from "./errors/exit-error.ts";
-import { withoutSecrets } from "./errors/reason.ts";
+import { translateOptions, withoutSecrets } from "./errors/reason.ts";
 import { UsageError } from "./errors/usage-error.ts";
 import { printable } from "./terminal/printable.ts";
 import { Interruption, type Terminal } from "./terminal/terminal.ts";
@@ -118,5 +118,5 @@ function describeError(error: unknown): string {
   const reasons = isRedlockError(source) ? source.votes.flatMap(failureReason) : [];
   const unsaid = reasons.filter((reason) => !message.includes(reason));
   const text = unsaid.length === 0 ? message : `${message} (${unsaid.join("; ")})`;
-  return text.replace(/\s+/g, (spaces) => (spaces.includes("\n") ? " " : spaces));
+  return translateOptions(text).replace(/\s+/g, (spaces) => (spaces.includes("\n") ? " " : spaces));
 }

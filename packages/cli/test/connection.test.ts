@@ -76,9 +76,13 @@ it("the key prefix and the restart guard come from the environment", () => {
   expect(readLockSettings({ REDLATCH_RESTART_GUARD: "1m" }).restartGuard).toEqual({
     maxTtlMs: 60_000,
   });
-  for (const text of ["30", "0s", "30s,fast", "durable", "30s,durable,x"]) {
+  for (const text of ["off", "false", ' "OFF"\r'])
+    expect(readLockSettings({ REDLATCH_RESTART_GUARD: text }).restartGuard).toBe(false);
+  for (const text of ["30", "0s", "30s,fast", "durable", "30s,durable,x", "off,durable", "on"]) {
     const read = () => readLockSettings({ REDLATCH_RESTART_GUARD: text });
-    expect(read).toThrow(`REDLATCH_RESTART_GUARD must be like 30s or 30s,durable, got "${text}"`);
+    expect(read).toThrow(
+      `REDLATCH_RESTART_GUARD must be off, or like 30s or 30s,durable, got "${text}"`,
+    );
   }
 });
 

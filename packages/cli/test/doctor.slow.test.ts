@@ -76,7 +76,7 @@ it("doctor finds nothing wrong with servers that are fit for locks", async () =>
   const { said, closed } = startRedlatch(["doctor", "--strict", "--skip", "latency"], environment);
   expect(await closed).toEqual([0, null]);
   const checks =
-    "reachable replica same-server node-list locks fencing wake-ups eviction persistence failover version clock";
+    "reachable replica same-server node-list locks fencing wake-ups safeguards eviction persistence failover version clock";
   const lines = checks.split(" ").map((check) => `ok       ${check}\n`);
   expect(said.stdout).toBe(`${lines.join("")}0 errors, 0 warnings\n`);
   expect(await good!.command("DBSIZE")).toBe(0);
@@ -96,7 +96,7 @@ it("doctor finds each fault on the server that has it", async () => {
   expect(levels("replica")).toEqual([ok, ok, ok, ok, "error"]);
   expect(levels("eviction")).toEqual([ok, "error", ok, ok]);
   expect(message("eviction")).toMatch(
-    /allkeys-lru.*second holder.*noeviction.*operations.md#servers$/,
+    /allkeys-lru.*second holder.*sudden fill.*noeviction.*operations.md#servers$/,
   );
   expect(levels("persistence")).toEqual([ok, ok, "warning", "warning"]);
   expect(message("persistence")).toMatch(/second holder.*#turning-on-persistence$/);
@@ -213,7 +213,8 @@ it("doctor says which permissions an ACL user lacks, and needs no others itself"
   const rows = ["same-server", "locks", "fencing", "wake-ups"];
   const levels = (result: typeof complete) => rows.flatMap((row) => result!.levels(row));
   expect(levels(complete)).toEqual(["ok", "ok", "ok", "ok"]);
-  expect(complete!.levels("eviction")).toEqual(["unknown"]);
+  expect(complete!.levels("safeguards")).toEqual(["ok"]);
+  expect(complete!.levels("eviction")).toEqual(["ok"]);
   expect(complete!.levels("node-list")).toEqual(["unknown"]);
   expect(complete!.exitCode).toBe(0);
   expect(levels(plain)).toEqual(["ok", "ok", "warning", "warning"]);
@@ -378,7 +379,10 @@ it("doctor warns of a server with replicas, says that minReplicas has a price, a
       check(good!, [], { REDLATCH_MIN_REPLICAS: "1" }),
     ]),
   ).toEqual([
-    ["warning", expect.stringMatching(/minReplicas is 0.*two holders.*has a price/)],
+    [
+      "warning",
+      expect.stringMatching(/minReplicas is 0.*two holders despite the default pause.*has a price/),
+    ],
     ["ok", expect.stringMatching(/held locks expire.*only under the conditions in .*failover\.md/)],
     [
       "warning",

@@ -6,7 +6,7 @@ import { callRedlatch } from "./call-redlatch.ts";
 import { startRedlatch } from "./start-redlatch.ts";
 
 const MARKER = "restart-guard:lock:";
-const SLEEPS = /^redlatch: servers are in the quarantine .*: trying "job" again in [\w. ]+s\n$/;
+const SLEEPS = /^redlatch: servers are in quarantine, .*: trying "job" again in [\w. ]+s\n$/;
 
 /** Starts three servers, which have no marker yet. */
 async function start(test: TestContext, guard: string) {

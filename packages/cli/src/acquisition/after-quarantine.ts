@@ -9,9 +9,9 @@ const LONGEST_SLEEP_MS = 120_000;
 const MARGIN_MS = 250;
 
 /**
- * Calls `tryLock`, and once more after the quarantines of the restart guard, if they have prevented a majority and end
- * soon. A quarantine begins at the first request after a restart. Without the second try, a job whose servers are
- * otherwise idle would miss its next run after every restart.
+ * Calls `tryLock`, and once more after the servers' quarantines, if they have prevented a majority and end soon. With a
+ * restart guard, a quarantine begins at the first request after a restart. Without the second try, a job whose servers
+ * are otherwise idle would miss its next run after every restart.
  */
 export async function retryAfterQuarantine<Value>(
   redlock: Redlock,
@@ -27,7 +27,7 @@ export async function retryAfterQuarantine<Value>(
     const { nodes } = await redlock.inspect(resource);
     const leftMs = timeUntilMajorityMs(nodes);
     if (leftMs > LONGEST_SLEEP_MS) throw error;
-    const reason = "servers are in the quarantine of the restart guard";
+    const reason = "servers are in quarantine, as they may have forgotten locks";
     say(terminal, `${reason}: trying "${resource}" again in ${formatDuration(leftMs)}`);
     await sleep(leftMs + MARGIN_MS, undefined, { signal: terminal.interrupted }).catch(() => {});
     terminal.interrupted.throwIfAborted();

@@ -85,6 +85,7 @@ async function elect(
   const settings = resolveCommand(options, words, terminal);
   const connection = await connect(options, terminal, {
     minReplicas: readMinReplicas(options, terminal.environment),
+    allowEviction: options.allowEviction,
     onNodeListMismatch: readMismatchAction(options, terminal.environment),
   });
   const { redlock, close } = connection;

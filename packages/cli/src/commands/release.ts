@@ -7,7 +7,7 @@ import { addNodeOptions } from "../connection/options.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
 import { ExitError } from "../errors/exit-error.ts";
 import { UsageError } from "../errors/usage-error.ts";
-import { statusText, verdictText } from "../lock-status/describe-status.ts";
+import { describeMissingQuorum, statusText, verdictText } from "../lock-status/describe-status.ts";
 import { type LockStatus, readStatus } from "../lock-status/read-status.ts";
 import { nonEmpty } from "../supervision/options.ts";
 import { ask } from "../terminal/ask.ts";
@@ -29,7 +29,7 @@ Exit code:
   0    released, or nobody held it
   1    not released: another token, a semaphore, or you said no
   64   wrong usage
-  69   too many servers timed out or failed
+  69   too many servers timed out, failed or are in quarantine
 
 Examples:
   redlatch release nightly-backup
@@ -101,7 +101,7 @@ async function releaseHolder(
 ): Promise<ReleaseOutcome> {
   const { verdict, holder } = status;
   if (verdict === "unreachable")
-    throw new ExitError(EXIT_CODES.noQuorum, "not released: too few servers answered");
+    throw new ExitError(EXIT_CODES.noQuorum, `not released: ${describeMissingQuorum(status)}`);
   if (verdict !== "held" || holder?.token === undefined) {
     const reason = verdict === "held" ? "the key has no token" : "no lock has a majority";
     throw new ExitError(1, `not released: ${reason}. --force deletes what is there`);
@@ -122,14 +122,14 @@ const TTL_MS = 2_000;
 
 /** Releases the lock only if it still has this token. Also wakes those who wait for it. */
 async function releaseToken(
-  { redlock, settings }: Connection,
+  { redlock, settings: { restartGuard } }: Connection,
   resource: string,
   { token, owner }: { readonly token: string; readonly owner?: string | undefined },
 ): Promise<ReleaseOutcome> {
   const handle = {
     resources: [resource],
     token,
-    ttlMs: Math.min(TTL_MS, settings.restartGuard?.maxTtlMs ?? TTL_MS),
+    ttlMs: restartGuard ? Math.min(TTL_MS, restartGuard.maxTtlMs) : TTL_MS,
     heldSinceMs: Date.now(),
     ...(owner !== undefined && { owner }),
   };

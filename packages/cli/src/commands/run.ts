@@ -48,7 +48,7 @@ Exit code:
   that of the command, or 128 + the signal that ended it
   1    any other error, such as a missing permission for fencing tokens
   64   wrong usage
-  69   too many servers timed out, failed or are in quarantine: the command was not started
+  69   too many servers timed out, failed, are full or in quarantine: the command was not started
   70   the lock was lost while the command ran
   75   somebody else holds the lock (see --held-exit-code)
   78   other clients use other servers: the command was not started (see --on-node-list-mismatch)
@@ -80,7 +80,7 @@ export function runCommand(
     .argument("<resource>", "the name of the lock", lockName)
     .option(
       "-w, --wait <duration>",
-      "how long to wait for the lock (default: 0s, but up to 2m for a quarantine of the restart guard)",
+      "how long to wait for the lock (default: 0s, but up to 2m for servers in quarantine)",
       parseDuration,
     )
     .addOption(
@@ -126,6 +126,7 @@ async function run(
   checkGuard("--min-hold", options.minHold, terminal);
   const connection = await connect(options, terminal, {
     minReplicas: readMinReplicas(options, terminal.environment),
+    allowEviction: options.allowEviction,
     onNodeListMismatch: readMismatchAction(options, terminal.environment),
     fencing: options.fencing && !options.shared,
   });

@@ -19,7 +19,7 @@ Exit code:
   0    the servers answered, and --expect is right
   1    --expect is wrong
   64   wrong usage
-  69   too many servers timed out or failed
+  69   too many servers timed out, failed or are in quarantine
 
 Examples:
   redlatch status nightly-backup

@@ -13,11 +13,11 @@ export type Feature = "locks" | "wakeUps" | "fencing" | "readLocks" | "restartGu
 
 /** The permissions that an ACL user needs, for the rows of the table in docs/operations.md. */
 export const PERMISSIONS: Readonly<Record<Feature, string>> = {
-  locks: `+evalsha +eval +get +set +del +pttl +pexpire +select ~${DEFAULT_KEY_PREFIX}*`,
+  locks: `+evalsha +eval +get +set +del +pttl +pexpire +select +info ~${DEFAULT_KEY_PREFIX}*`,
   wakeUps: `+publish +subscribe +unsubscribe &${DEFAULT_KEY_PREFIX}*`,
   fencing: `+time ~${FENCE_PREFIX}*`,
   readLocks: `+time +zadd +zrem +zscore +zrange +zremrangebyscore ~${READERS_PREFIX}* ~${WAITING_PREFIX}*`,
-  restartGuard: `+info +time ~${MARKER_PREFIX}*`,
+  restartGuard: `+time ~${MARKER_PREFIX}*`,
   elections: `+time ~${FENCE_PREFIX}* ~${TERM_PREFIX}*`,
 };
 

@@ -28,6 +28,8 @@ interface ConnectOptions {
   readonly minReplicas?: number;
   /** Whether locks get fencing tokens, which can prolong a quarantine. */
   readonly fencing?: boolean;
+  /** Whether a server may grant locks although it is about to evict keys. */
+  readonly allowEviction?: boolean | undefined;
   /** Only commands that take locks compare their servers with those of other clients. */
   readonly onNodeListMismatch?: MismatchAction;
   /** Whether the command goes on if the database in the address of a Cluster is wrong, to report that itself. */
@@ -47,6 +49,7 @@ export async function connect(
   {
     minReplicas = 0,
     fencing = false,
+    allowEviction = false,
     onNodeListMismatch = "ignore",
     reportsDatabase = false,
   }: ConnectOptions = {},
@@ -67,7 +70,12 @@ export async function connect(
   };
   try {
     const nodes = links.map(({ node }) => node);
-    const redlock = createRedlock(nodes, { ...settings, fencing, onNodeListMismatch });
+    const redlock = createRedlock(nodes, {
+      ...settings,
+      fencing,
+      allowEviction,
+      onNodeListMismatch,
+    });
     reportMismatch(redlock, { stderr });
     const failures = await firstContact(links, settings, interrupted);
     interrupted.throwIfAborted();

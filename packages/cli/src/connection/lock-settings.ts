@@ -8,14 +8,15 @@ import type { Environment } from "../terminal/terminal.ts";
 /** The settings that all clients of a lock have to share. */
 export interface LockSettings {
   readonly keyPrefix: string;
-  readonly restartGuard?: RestartGuard | undefined;
+  /** Undefined for the default pause after a restart or failover, and false for none. */
+  readonly restartGuard?: RestartGuard | false | undefined;
 }
 
 /**
  * Reads the settings from REDLATCH_KEY_PREFIX and REDLATCH_RESTART_GUARD.
  *
  * @throws UsageError for a prefix with quotes, spaces or a comment around it, or a restart guard in another form than
- *   `30s` or `30s,durable`.
+ *   `30s`, `30s,durable` or `off`.
  */
 export function readLockSettings(environment: Environment): LockSettings {
   const { REDLATCH_KEY_PREFIX: keyPrefix = DEFAULT_KEY_PREFIX, REDLATCH_RESTART_GUARD: guard } =
@@ -33,7 +34,8 @@ export function readLockSettings(environment: Environment): LockSettings {
 /** The shortest TTL of the library. */
 const SHORTEST_GUARD_MS = 10;
 
-function parseRestartGuard(text: string): RestartGuard {
+function parseRestartGuard(text: string): RestartGuard | false {
+  if (/^(off|false)$/i.test(unquote(text))) return false;
   const [duration = "", ...rest] = text.toLowerCase().split(/[,;]/).map(unquote);
   try {
     const maxTtlMs = parseDuration(duration);
@@ -43,5 +45,7 @@ function parseRestartGuard(text: string): RestartGuard {
   } catch {
     // The message below is clearer.
   }
-  throw new UsageError(`REDLATCH_RESTART_GUARD must be like 30s or 30s,durable, got "${text}"`);
+  throw new UsageError(
+    `REDLATCH_RESTART_GUARD must be off, or like 30s or 30s,durable, got "${text}"`,
+  );
 }

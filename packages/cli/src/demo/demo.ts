@@ -207,6 +207,8 @@ class Stage {
       nodeTimeoutMs,
       // The servers may belong to an application, and keep no key of the demo.
       onNodeListMismatch: "ignore",
+      // The lock protects only the demo's counter.
+      allowEviction: true,
     });
     // Shown by the demo itself.
     redlock.on("nodeFailed", () => {});

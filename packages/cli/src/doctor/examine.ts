@@ -8,6 +8,7 @@ import { checkFailover } from "./failover.ts";
 import type { Check, Finding } from "./finding.ts";
 import { compareNodeLists } from "./node-list.ts";
 import { checkFencing, checkLocks, checkRestartGuard, checkWakeUps } from "./permissions.ts";
+import { checkSafeguards } from "./safeguards.ts";
 import { findSameServers } from "./same-server.ts";
 import { type Server, serversOf } from "./server.ts";
 import { checkEviction, checkPersistence, checkVersion } from "./settings.ts";
@@ -18,6 +19,7 @@ const CHECKS: Readonly<Record<string, Check>> = {
   fencing: checkFencing,
   "wake-ups": checkWakeUps,
   "restart-guard": checkRestartGuard,
+  safeguards: onEachShard(checkSafeguards),
   eviction: onEachShard(checkEviction),
   persistence: onEachShard(checkPersistence),
   failover: onEachShard(checkFailover),

@@ -11,6 +11,8 @@ const OPTIONS = {
   waitMs: 0,
   nodeTimeoutMs: 2_000,
   wakeUp: false,
+  // Only `checkRestartGuard` looks for a quarantine.
+  restartGuard: false,
   // Each server is examined alone.
   onNodeListMismatch: "ignore",
 } as const;

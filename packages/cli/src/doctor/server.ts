@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Command, RedisNode } from "@redlatch/core";
+import { NODES_READ_SERVER } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
 import type { Link } from "../connection/link.ts";
@@ -20,6 +21,7 @@ export class Server {
   /** The key of that lock. */
   readonly key: string;
   #info: Promise<Info> | undefined;
+  #reading: Promise<Info> | undefined;
 
   constructor(node: RedisNode, link: Link, settings: LockSettings) {
     this.node = node;
@@ -65,6 +67,16 @@ export class Server {
   info(): Promise<Info> {
     this.#info ??= this.ask(["INFO"]).then((text) => parseInfo(String(text)));
     return this.#info;
+  }
+
+  /** Reads once what the adapters read before they grant locks. It is empty if the server refuses INFO in scripts. */
+  reading(): Promise<Info> {
+    // A proxy may need a key, but the master of a Cluster would redirect it.
+    const keys = this.node === this.link.node ? [this.key] : [];
+    this.#reading ??= this.ask(["EVAL", NODES_READ_SERVER.lua, `${keys.length}`, ...keys]).then(
+      (text) => parseInfo(String(text ?? "")),
+    );
+    return this.#reading;
   }
 }
 

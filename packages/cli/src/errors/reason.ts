@@ -5,8 +5,14 @@
 export function reasonText(cause: Error): string {
   const root = cause.cause instanceof Error ? cause.cause.message : "";
   const text = cause.message.includes(root) ? cause.message : `${cause.message}: ${root}`;
-  return withoutSecrets(text);
+  return withoutSecrets(translateOptions(text));
 }
+
+/** Replaces the library's options in its advice with those of the command line. */
+export const translateOptions = (message: string): string =>
+  message
+    .replaceAll("with restartGuard: false", "with REDLATCH_RESTART_GUARD=off")
+    .replaceAll("set allowEviction", "pass --allow-eviction to run or elect");
 
 /** Hides the user and the password in what follows the `//` of an address. The core may have cut it before its `@`. */
 export const hideCredentials = (address: string): string => address.replace(/^.+([@…])/, "***$1");

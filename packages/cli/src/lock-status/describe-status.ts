@@ -8,7 +8,8 @@ import { type LockStatus, READERS_TOKEN } from "./read-status.ts";
 /** Says in one line who holds the lock. */
 export const verdictText = (status: LockStatus): string => printable(describeVerdict(status));
 
-function describeVerdict({ resource, verdict, holder, permits, readers }: LockStatus): string {
+function describeVerdict(status: LockStatus): string {
+  const { resource, verdict, holder, permits, readers } = status;
   if (permits) return `"${resource}" is a semaphore with ${count(permits, "permit")} in use`;
   if (readers?.length) return `"${resource}" is held by ${count(readers, "reader")}`;
   switch (verdict) {
@@ -19,8 +20,18 @@ function describeVerdict({ resource, verdict, holder, permits, readers }: LockSt
     case "split":
       return `"${resource}" has no holder on a majority of the servers: somebody is acquiring it, or servers have lost data`;
     case "unreachable":
-      return `"${resource}" may be free or held: too few servers answered`;
+      return `"${resource}" may be free or held: ${describeMissingQuorum(status)}`;
   }
+}
+
+/** Says why the verdict is `unreachable`. A server in quarantine has answered, but its answer proves nothing. */
+export function describeMissingQuorum({ nodes }: LockStatus): string {
+  const answers = nodes.filter(({ state }) => state !== "failed");
+  const isQuarantine =
+    answers.length > nodes.length / 2 && answers.some(({ state }) => state === "quarantined");
+  return isQuarantine
+    ? "servers are in quarantine, as they may have forgotten locks"
+    : "too few servers answered";
 }
 
 /** Describes the holder and what each server says, for people. */
