@@ -5,6 +5,7 @@ import { Redis } from "@upstash/redis";
 import { expect, it } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { heard } from "../memory/test-setup.ts";
+import { readSection as readPageSection } from "../procedures/manual.ts";
 import { readSection } from "./reference.ts";
 
 type Option = keyof RedlockOptions;
@@ -83,6 +84,15 @@ const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
     return `the node's \`timeoutMs\` (${ofUpstash} for Upstash), or \`ttlMs\` / ${divisor}, between ${least} and ${most}`;
   },
 
+  restartGuard() {
+    const { restartGuard, maxPauseMs } = resolveOptions({});
+    expect(restartGuard).toBeUndefined();
+    expect(
+      readPageSection("reference/limits.md", "The pause after a restart or failover"),
+    ).toContain(`at most ${maxPauseMs / 1_000} seconds`);
+    return "a [pause](limits.md#the-pause-after-a-restart-or-failover) after a restart or failover";
+  },
+
   freeShare() {
     const [bare, mutex, usual] = ["", "mutex:", undefined].map(
       (keyPrefix) => resolveOptions({ keyPrefix }).freeShare,
@@ -95,7 +105,8 @@ const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
 /** The reference describes these in words, and the tests of the core check them. */
 const OBJECTS: readonly Option[] = ["clock", "random"];
 
-const defaults = resolveOptions({});
+// `maxPauseMs` follows from `restartGuard`, and is not an option.
+const { maxPauseMs: _, ...defaults } = resolveOptions({});
 const options = (Object.keys(defaults) as Option[]).filter((name) => !OBJECTS.includes(name));
 
 it.each(options)("the reference has the default of the option %s", async (name) => {
