@@ -27,7 +27,7 @@ describe.each(clientsAndPools)("$driver", ({ connect }) => {
   it("the first calls after a failover get their locks from the new primary", async () => {
     const [old, next] = await Promise.all([startServer(), startServer()]);
     const endpoint = await startEndpoint(old);
-    const redlock = lockOver(connect(endpoint.url), { waitMs: 0 });
+    const redlock = lockOver(connect(endpoint.url), { waitMs: 0, restartGuard: false });
     await redlock.using("before", { waitMs: 10_000 }, () => {});
     await endpoint.failOver(next);
     const names = Array.from({ length: 20 }, (_, index) => `job-${index}`);
@@ -84,7 +84,7 @@ describe.each(adapters)("$driver", ({ open }) => {
     const [old, next] = await Promise.all([startServer(), startServer()]);
     const endpoint = await startEndpoint(old);
     const node = open(endpoint.url).createNode();
-    const redlock = lockOver(node);
+    const redlock = lockOver(node, { restartGuard: false });
     await redlock.using("a", () => {});
     await node.subscribe?.("news", vi.fn());
     await endpoint.failOver(next);
@@ -111,7 +111,7 @@ it("a waiter that finds the lock taken on the old primary joins the line of the 
 it("locks leave an old primary that refuses even reads until it has caught up", async () => {
   const [old, next] = await Promise.all([startServer(), startServer()]);
   const endpoint = await startEndpoint(old);
-  const redlock = lockOver(clientsAndPools[0]!.connect(endpoint.url));
+  const redlock = lockOver(clientsAndPools[0]!.connect(endpoint.url), { restartGuard: false });
   await redlock.using("a", () => {});
   await old.command("CONFIG", "SET", "replica-serve-stale-data", "no");
   await cutReplicas(next);
@@ -123,7 +123,7 @@ it("locks leave an old primary that refuses even reads until it has caught up", 
 function connectAll(url: string, options: { minReplicas?: number } = {}) {
   return Promise.all(
     clientsAndPools.map(async ({ driver, connect }) => {
-      const redlock = lockOver(connect(url, options), { waitMs: 30_000 });
+      const redlock = lockOver(connect(url, options), { waitMs: 30_000, restartGuard: false });
       await redlock.using(driver, () => {});
       return { driver, redlock };
     }),

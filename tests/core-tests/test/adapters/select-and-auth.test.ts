@@ -96,6 +96,23 @@ describe.each(adapters)("$driver", ({ open }) => {
       expect(await held).toBe(1);
     },
   );
+
+  it("a client without a login in its options gets a batch of locks with long commands, and few connections", async () => {
+    const server = await startServer();
+    const client = open(server.url, true);
+    await client.ready;
+    await client.call("AUTH", "app", "old");
+    await server.command("ACL", "SETUSER", "default", "off");
+    const countConnections = async () =>
+      Number(/total_connections_received:(\d+)/.exec(`${await client.call("INFO", "stats")}`)?.[1]);
+    const before = await countConnections();
+    const redlock = new Redlock([client.createNode()], { ...PATIENT, fencing: true });
+    for (let round = 0; round < 10; round++) {
+      const names = Array.from({ length: 20 }, (_, index) => `${round}:${index}`);
+      await Promise.all(names.map((name) => redlock.using(name, () => {})));
+    }
+    expect((await countConnections()) - before).toBeLessThan(8);
+  });
 });
 
 it.each(redis.drivers)(

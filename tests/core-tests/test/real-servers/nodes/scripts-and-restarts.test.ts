@@ -36,7 +36,9 @@ for (const harness of allAdapters(10_000)) {
       await bed.expectNothingLeft();
       const stats = String(await first!.command("INFO", "commandstats"));
       expect(stats).toContain("cmdstat_evalsha:");
-      expect(stats).not.toContain("cmdstat_eval:");
+      // Only the reading of the server is sent as text.
+      expect(Number(/cmdstat_eval:calls=(\d+)/.exec(stats)?.[1] ?? 0)).toBeLessThanOrEqual(1);
+      expect(await first!.command("INFO", "errorstats")).not.toContain("NOSCRIPT");
     });
 
     it("a client succeeds in the next call after one node was restarted", async () => {
