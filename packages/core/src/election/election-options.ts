@@ -1,4 +1,5 @@
 import {
+  BOOLEAN,
   checkOptions,
   LEASE_MS,
   NAME,
@@ -31,14 +32,22 @@ export interface ElectionOptions extends CandidateOptions {
    * @defaultValue a fifth of renewDeadlineMs
    */
   readonly retryPeriodMs?: number | undefined;
+  /**
+   * Lets a server elect a leader although it is nearly full and may evict the leader's lock. Two processes can then lead
+   * until the first one renews.
+   *
+   * @defaultValue that of the Redlock
+   */
+  readonly allowEviction?: boolean | undefined;
 }
 
 /** The options of an election, with defaults filled in. */
-export type ElectionSettings = CandidateOptions & {
-  readonly leaseMs: number;
-  readonly renewDeadlineMs: number;
-  readonly retryPeriodMs: number;
-};
+export type ElectionSettings = CandidateOptions &
+  Pick<ElectionOptions, "allowEviction"> & {
+    readonly leaseMs: number;
+    readonly renewDeadlineMs: number;
+    readonly retryPeriodMs: number;
+  };
 
 /** The rules for the options that all kinds of election have. */
 export const CANDIDATE_RULES: Record<keyof CandidateOptions, Rule> = {
@@ -53,6 +62,7 @@ const RULES: Record<Exclude<keyof ElectionOptions, keyof CandidateOptions>, Rule
   leaseMs: LEASE_MS,
   renewDeadlineMs: POSITIVE_MS,
   retryPeriodMs: POSITIVE_MS,
+  allowEviction: BOOLEAN,
 };
 
 /**
