@@ -1,0 +1,201 @@
+import { ioredisNode } from "@redlatch/ioredis";
+import { nodeRedisNode } from "@redlatch/redis";
+import { pollUntil, type RealServer, replicate, startCluster } from "@redlatch/test-servers";
+import { Cluster } from "ioredis";
+import { createCluster } from "redis";
+import { describe, it, type TestContext } from "vitest";
+import { untilReplicated } from "../../adapters/masters.ts";
+import { listLockWrites, startMonitor } from "./monitor.ts";
+import {
+  ask,
+  expectPause,
+  fillMemory,
+  lockOver,
+  stopAfter,
+  untilMaster,
+  useLock,
+} from "./setup.ts";
+
+// Of two masters, the first has the slots of the tags `b` and `c`, and the second has that of `a`.
+
+const ARGS = ["--cluster-require-full-coverage", "no"];
+
+type NodeOptions = { minReplicas: number; timeoutMs: number };
+
+const drivers = [
+  {
+    driver: "ioredis",
+    async open(context: TestContext, servers: readonly RealServer[], options?: NodeOptions) {
+      const client = new Cluster([...servers], { slotsRefreshTimeout: 20_000 });
+      context.onTestFinished(() => client.disconnect());
+      return lockOver(context, [ioredisNode(client, options)]);
+    },
+  },
+  {
+    driver: "node-redis",
+    async open(context: TestContext, servers: readonly RealServer[], options?: NodeOptions) {
+      const client = createCluster({
+        rootNodes: servers.map(({ url }) => ({ url })),
+        // The client looks for the new master after this time. The default is 5 seconds.
+        topologyRefreshOnReconnectionAttemptStrategy: 200,
+      });
+      context.onTestFinished(() => client.destroy());
+      const node = nodeRedisNode(client, options);
+      await client.connect();
+      return lockOver(context, [node]);
+    },
+  },
+];
+
+async function startMasters(context: TestContext): Promise<[RealServer, RealServer]> {
+  const { servers } = await stopAfter(context, startCluster(2, { args: ARGS }));
+  return servers as [RealServer, RealServer];
+}
+
+/** Also starts a server that is not part of the Cluster yet. */
+async function startWithSpare(context: TestContext) {
+  const [masters, { servers }] = await Promise.all([
+    startMasters(context),
+    stopAfter(context, startCluster(1, { args: ARGS })),
+  ]);
+  return { masters, spare: servers[0]! };
+}
+
+/** Gives the first master a replica. */
+async function startWithReplica(context: TestContext) {
+  const { masters, spare: replica } = await startWithSpare(context);
+  await replicate(replica, masters[0], masters);
+  await untilReplicated(masters[0], replica);
+  return { masters, replica };
+}
+
+const readId = async (server: RealServer) => String(await server.command("CLUSTER", "MYID"));
+
+async function addShard(shard: RealServer, masters: readonly RealServer[]): Promise<void> {
+  await shard.command("CLUSTER", "RESET", "HARD");
+  for (const { host, port } of masters) await shard.command("CLUSTER", "MEET", host, `${port}`);
+  const all = [shard, ...masters];
+  const ids = await Promise.all(all.map(readId));
+  for (const server of all)
+    await pollUntil("the server knows all others", async () => {
+      const known = String(await server.command("CLUSTER", "NODES"));
+      const info = String(await server.command("CLUSTER", "INFO"));
+      return ids.every((id) => known.includes(id)) && info.includes("cluster_state:ok");
+    });
+}
+
+/** Moves the empty slot of the tag `b`. */
+async function moveSlot(source: RealServer, target: RealServer): Promise<void> {
+  const slot = String(await source.command("CLUSTER", "KEYSLOT", "{b}"));
+  const targetId = await readId(target);
+  await target.command("CLUSTER", "SETSLOT", slot, "IMPORTING", await readId(source));
+  await source.command("CLUSTER", "SETSLOT", slot, "MIGRATING", targetId);
+  for (const server of [target, source])
+    await server.command("CLUSTER", "SETSLOT", slot, "NODE", targetId);
+}
+
+describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
+  it("a mere reconnection to a master of a Cluster causes no pause", async (context) => {
+    const masters = await startMasters(context);
+    const redlock = await open(context, masters);
+    await useLock(redlock, "{a}earlier");
+    await useLock(redlock, "{b}earlier");
+    await masters[0].command("CLIENT", "KILL", "TYPE", "normal");
+    context.expect(await ask(redlock, "{b}1")).toBe("granted");
+    context.expect(await ask(redlock, "{a}1")).toBe("granted");
+  });
+
+  it("after a master of a Cluster has restarted, only its slots pause", async (context) => {
+    const masters = await startMasters(context);
+    const redlock = await open(context, masters);
+    await useLock(redlock, "{a}earlier");
+    const usedMs = await useLock(redlock, "{b}earlier");
+    await masters[0].restart();
+    await expectPause(context, redlock, { server: masters[0], usedMs, resource: "{b}1" });
+    context.expect(await ask(redlock, "{a}1")).toBe("granted");
+  });
+
+  it.for([
+    { event: "a crash", crashes: true },
+    { event: "CLUSTER FAILOVER", crashes: false },
+  ])(
+    "when a replica takes over after $event, only its slots pause, and only in processes that ran before",
+    async ({ crashes }, context) => {
+      const { masters, replica } = await startWithReplica(context);
+      const redlock = await open(context, masters);
+      await useLock(redlock, "{a}earlier");
+      const usedMs = await useLock(redlock, "{b}earlier");
+      if (crashes) await masters[0].kill();
+      await replica.command("CLUSTER", "FAILOVER", ...(crashes ? ["TAKEOVER"] : []));
+      await untilMaster(replica);
+      await untilReplaced(masters[0], crashes ? [masters[1]] : masters);
+      await expectPause(context, redlock, { server: replica, usedMs, resource: "{b}1" });
+      context.expect(await ask(redlock, "{a}1")).toBe("granted");
+      const later = await open(context, [replica]);
+      context.expect(await ask(later, "{b}2")).toBe("granted");
+      context.expect(await ask(later, "{a}2")).toBe("granted");
+    },
+  );
+
+  it("a failover before the start of a process causes no pause, even if it first uses a master without a replica", async (context) => {
+    const { masters, replica } = await startWithReplica(context);
+    await replica.command("CLUSTER", "FAILOVER");
+    await untilReplaced(masters[0], [...masters, replica]);
+    const redlock = await open(context, masters);
+    context.expect(await ask(redlock, "{a}1")).toBe("granted");
+    context.expect(await ask(redlock, "{b}1")).toBe("granted");
+  });
+
+  it("with minReplicas, the slots of a master pause after a failover, and again after the way back", async (context) => {
+    const { masters, replica } = await startWithReplica(context);
+    const redlock = await open(context, masters, { minReplicas: 1, timeoutMs: 5_000 });
+    let usedMs = await useLock(redlock, "{b}earlier");
+    for (const [from, to] of [
+      [masters[0], replica],
+      [replica, masters[0]],
+    ] as const) {
+      await untilReplicated(from, to);
+      await to.command("CLUSTER", "FAILOVER");
+      await untilReplaced(from, [...masters, replica]);
+      await expectPause(context, redlock, { server: to, usedMs, resource: `{b}${to.port}` });
+      usedMs = performance.now();
+      await redlock.acquire(`{c}${to.port}`, { ttlMs: 2_000, waitMs: 30_000 });
+    }
+  });
+
+  it("a slot that moves to another master or to a new shard causes no pause", async (context) => {
+    const { masters, spare } = await startWithSpare(context);
+    const redlock = await open(context, masters);
+    await addShard(spare, masters);
+    for (const [source, target] of [masters, [masters[1], spare]] as const) {
+      await useLock(redlock, "{a}earlier");
+      await useLock(redlock, "{c}earlier");
+      await moveSlot(source, target);
+      const lease = await redlock.tryAcquire("{b}1");
+      context.expect(await target.command("GET", "lock:{b}1")).toBe(lease?.token);
+      await lease?.release();
+    }
+  });
+
+  it("one full shard grants no lock, also in a slot that has moved there, and the others go on", async (context) => {
+    const [source, full] = await startMasters(context);
+    await fillMemory(full, "volatile-ttl", { tag: "a" });
+    const monitor = await startMonitor(context, full);
+    const redlock = await open(context, [source, full]);
+    await useLock(redlock, "{b}earlier");
+    await moveSlot(source, full);
+    context.expect(await ask(redlock, "{b}1")).toBe("full");
+    context.expect(await ask(redlock, "{a}1")).toBe("full");
+    context.expect(await ask(redlock, "{c}1")).toBe("granted");
+    context.expect(listLockWrites(await monitor.take())).toEqual([]);
+  });
+});
+
+/** Resolves when none of the servers routes slots to the former master. */
+async function untilReplaced(former: RealServer, servers: readonly RealServer[]): Promise<void> {
+  for (const server of servers)
+    await pollUntil("the server knows the new master", async () => {
+      const ranges = (await server.command("CLUSTER", "SLOTS")) as [0, 0, [string, number]][];
+      return ranges.every(([, , [, port]]) => port !== former.port);
+    });
+}
