@@ -20,8 +20,6 @@ const chance = new Chance(told.seed);
 const stalls = new Stalls();
 const connections = told.urls.map((url) => new Redis(url));
 await Promise.all(connections.map((client) => client.ping()));
-// By connecting, the client reports that it is ready.
-const detector = await connectOverlapDetector(told.detectorPort);
 const nodes = connections.map((client, index) =>
   ioredisNode(client, { name: `node-${index + 1}` }),
 );
@@ -29,11 +27,16 @@ const redlock = new Redlock(nodes, {
   ttlMs,
   nodeTimeoutMs,
   retryDelayMs: 30,
+  restartGuard: told.restartGuard,
   owner: `client-${told.client}`,
 });
 // The run makes nodes fail on purpose. Without a listener the core would warn of them on the console, where any output
 // counts as a failure.
 redlock.on("nodeFailed", () => {});
+// A process can only notice the restart of a server that it has known before.
+await redlock.using(`ready-${told.client}`, { waitMs: 30_000, onLost: "return" }, () => {});
+// By connecting, the client reports that it is ready.
+const detector = await connectOverlapDetector(told.detectorPort);
 
 const refused: Record<string, number> = {};
 const releases: Record<string, number> = {};
@@ -62,7 +65,7 @@ async function visit(lease: Lease, resources: readonly string[]): Promise<void> 
     lostMs = Date.now();
   };
   lease.signal.addEventListener("abort", onLost, { once: true });
-  const untilMs = performance.now() + chance.whole(1, chance.pick([5, 5, 50, ttlMs / 2]));
+  const untilMs = performance.now() + chance.whole(1, chance.pick(told.stayLimitsMs));
   const { token, deadline } = lease;
   const entry = await detector.enter({
     token,
@@ -87,7 +90,7 @@ async function useLease(lease: Lease, resources: readonly string[]): Promise<voi
 
 async function waitForTurn(): Promise<void> {
   const resources = chance.pick(RESOURCES);
-  const waitMs = chance.pick([0, 200, 1_000, 3_000]);
+  const waitMs = chance.pick(told.waitsMs);
   const autoExtend = chance.uniform() < 0.3;
   const [lease, waitedMs] = await timed(waitMs + nodeTimeoutMs, () =>
     // Faults make leases lost, which `useLease` checks. A warning would count as a failure.

@@ -6,7 +6,10 @@ import { chosenSeed } from "./seed.ts";
 const USAGE = `pnpm chaos [options]: client processes compete on real servers while faults happen
 
   --minutes M    how long (default 1). Each minute has the next seed
-  --seed N       the first seed (or SEED=N). The same seed gives the same plan of faults`;
+  --seed N       the first seed (or SEED=N). The same seed gives the same plan of faults
+  --lost-data    the only server restarts without its data, instead of the usual faults on five servers
+  --no-restart-guard
+                 the clients set restartGuard: false. With --lost-data, expect overlaps`;
 
 const RUN_SECONDS = 60;
 
@@ -15,7 +18,13 @@ export async function main(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({
     // `pnpm chaos -- --minutes 5` passes the dashes, too.
     args: args.filter((arg) => arg !== "--"),
-    options: { minutes: { type: "string" }, seed: { type: "string" }, help: { type: "boolean" } },
+    options: {
+      minutes: { type: "string" },
+      seed: { type: "string" },
+      "lost-data": { type: "boolean" },
+      "no-restart-guard": { type: "boolean" },
+      help: { type: "boolean" },
+    },
   });
   if (values.help) {
     console.log(USAGE);
@@ -24,9 +33,12 @@ export async function main(args: readonly string[]): Promise<number> {
   const minutes = Number(values.minutes ?? 1);
   if (!(minutes > 0)) throw new Error(`--minutes must be above 0, got ${values.minutes}`);
   const first = chosenSeed(values.seed);
+  const scenario = values["lost-data"] ? "lost-data" : "faults";
+  const restartGuard = values["no-restart-guard"] ? false : undefined;
   let failed = 0;
   for (let leftS = minutes * 60, seed = first; leftS >= 1; leftS -= RUN_SECONDS, seed++) {
-    const report = await runChaos({ seed, seconds: Math.min(leftS, RUN_SECONDS) });
+    const seconds = Math.min(leftS, RUN_SECONDS);
+    const report = await runChaos({ seed, seconds, scenario, restartGuard });
     const failures = findFailures(report);
     console.log([summarize(report), ...failures.map((failure) => `✗ ${failure}`), ""].join("\n"));
     if (failures.length > 0) failed++;

@@ -9,8 +9,13 @@ export interface Told {
   readonly tasks: number;
   readonly ttlMs: number;
   readonly nodeTimeoutMs: number;
+  /** A stay lasts for a random time up to one of these limits. */
+  readonly stayLimitsMs: readonly number[];
+  /** Each call has one of these as its `waitMs`. */
+  readonly waitsMs: readonly number[];
   readonly seed: number;
   readonly broken?: Broken | undefined;
+  readonly restartGuard?: false | undefined;
 }
 
 /** A lease at the moment when its holder enters. */

@@ -72,6 +72,25 @@ export function drawPlan(seed: number, size: PlanSize): readonly Step[] {
   return steps.filter(({ endMs }) => endMs <= size.durationMs);
 }
 
+/**
+ * Plans restarts of the only server. Most are shorter than the TTL, so that the server forgets leases that are still
+ * valid when it is back. Between them, there is time for a pause and for new locks.
+ */
+export function drawRestarts(
+  seed: number,
+  { clients, durationMs, ttlMs }: PlanSize,
+): readonly Step[] {
+  const chance = new Chance(seed);
+  const steps: Step[] = [];
+  const fault = { kind: "restart", server: 0, clients: everybody(clients), strength: 0 } as const;
+  for (let startMs = 1_000; ; ) {
+    const endMs = startMs + chance.whole(0, chance.pick([50, 50, 50, 2 * ttlMs]));
+    if (endMs > durationMs) return steps;
+    steps.push({ what: "node", startMs, endMs, fault });
+    startMs = endMs + chance.whole(ttlMs, 2 * ttlMs);
+  }
+}
+
 const everybody = (count: number): number[] => Array.from({ length: count }, (_, index) => index);
 
 function nodeFault(chance: Chance, { clients }: PlanSize, server: number): NodeFault {

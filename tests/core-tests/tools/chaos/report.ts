@@ -5,6 +5,8 @@ import type { Overlap, Stay } from "./occupancy.ts";
 export interface ChaosReport {
   readonly seed: number;
   readonly seconds: number;
+  /** The least number of locks that counts as progress, even on a slow machine. */
+  readonly leastAcquisitions: number;
   readonly faults: Readonly<Record<string, number>>;
   readonly clients: readonly ClientReport[];
   readonly entries: number;
@@ -20,8 +22,6 @@ export interface ChaosReport {
   readonly complaints: readonly string[];
 }
 
-/** The least number of locks per second that counts as progress, even on a slow machine. */
-const LEAST_PER_SECOND = 1;
 /** How much later than allowed a call may end, because timers are late on a busy machine. */
 const OVERRUN_LIMIT_MS = 1_000;
 const EXPECTED_CODES = ["RESOURCE_HELD", "QUORUM_UNREACHABLE", "LEASE_LOST"];
@@ -30,9 +30,9 @@ type Counts = Readonly<Record<string, number>>;
 
 /** Describes each broken promise in a sentence. Empty if the lock kept all of them. */
 export function findFailures(report: ChaosReport): string[] {
-  const { seconds, overlaps, wonInOutages, orphans, clients, complaints, unheld } = report;
+  const { overlaps, wonInOutages, orphans, clients, complaints, unheld } = report;
   const acquisitions = countAcquisitions(report);
-  const least = Math.floor(seconds * LEAST_PER_SECOND);
+  const least = report.leastAcquisitions;
   const codes = Object.keys(sum(clients.map(({ refused }) => refused)));
   const overrunMs = Math.max(0, ...clients.map((client) => client.overrunMs));
   return [

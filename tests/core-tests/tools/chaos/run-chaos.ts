@@ -14,7 +14,7 @@ import { type Injected, inject, type Targets, wakeAll } from "./faults.ts";
 import { onMessage } from "./lines.ts";
 import type { Broken, ClientReport, Told } from "./messages.ts";
 import { type OverlapDetector, startOverlapDetector } from "./overlap-detector.ts";
-import { drawPlan } from "./plan.ts";
+import { drawPlan, drawRestarts } from "./plan.ts";
 import type { ChaosReport } from "./report.ts";
 
 export interface ChaosWish {
@@ -22,9 +22,12 @@ export interface ChaosWish {
   readonly seconds: number;
   /** Makes one of the clients break the rules, without any other fault. */
   readonly broken?: Broken;
+  /** @defaultValue "faults" */
+  readonly scenario?: keyof typeof SCENARIOS;
+  /** Turns off the clients' pause after a restart. */
+  readonly restartGuard?: false | undefined;
 }
 
-const SERVERS = 5;
 const CLIENTS = 4;
 const TASKS = 2;
 const TTL_MS = 1_500;
@@ -34,15 +37,38 @@ const CLIENTS_START_WITHIN_MS = 60_000;
 const CLIENTS_END_WITHIN_MS = 30_000;
 const SECOND = 1_000;
 
+const SCENARIOS = {
+  faults: {
+    serverCount: 5,
+    // A killed server loses no data. Without a restart guard, a client that is cut off may not notice a loss in time.
+    persistence: "aof-always",
+    draw: drawPlan,
+    stayLimitsMs: [5, 5, 50, TTL_MS / 2],
+    waitsMs: [0, 200, 1_000, 3_000],
+    leastLocksPerSecond: 1,
+  },
+  "lost-data": {
+    serverCount: 1,
+    persistence: "none",
+    draw: drawRestarts,
+    // Only a stay that outlasts a restart can meet a second holder.
+    stayLimitsMs: [50, 2 * TTL_MS],
+    // A waiting call may sleep until the forgotten lock would have expired.
+    waitsMs: [0, 0, 0, 200],
+    leastLocksPerSecond: 0.2,
+  },
+} as const;
+
+const chooseScenario = ({ scenario = "faults" }: ChaosWish) => SCENARIOS[scenario];
+
 /**
  * Client processes compete for a resource on real servers, while servers, processes and the network fail. Returns what
  * happened.
  */
 export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
   const durationMs = wish.seconds * SECOND;
-  // With this setting a killed server loses no data. Without a restart guard, the lock makes no promise after lost
-  // data.
-  await using pool = await startServers(SERVERS, { persistence: "aof-always" });
+  const { serverCount, persistence, draw } = chooseScenario(wish);
+  await using pool = await startServers(serverCount, { persistence });
   const { servers } = pool;
   const overlapDetector = await startOverlapDetector();
   const links = await Promise.all(
@@ -59,8 +85,8 @@ export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
       ...workers.map(({ ended }) => ended.then(failAtOnce)),
     ]);
     const clients = workers.map(({ child }) => child);
-    const size = { servers: SERVERS, clients: CLIENTS, durationMs, ttlMs: TTL_MS };
-    const plan = wish.broken ? [] : drawPlan(wish.seed, size);
+    const size = { servers: serverCount, clients: CLIENTS, durationMs, ttlMs: TTL_MS };
+    const plan = wish.broken ? [] : draw(wish.seed, size);
     const [injected] = await Promise.all([
       inject(plan, { servers, links, clients }),
       sleep(durationMs),
@@ -88,11 +114,13 @@ interface CrewMember {
 }
 
 function startClient(
-  { seed, broken }: ChaosWish,
+  wish: ChaosWish,
   client: number,
   proxies: readonly TcpProxy[],
   detectorPort: number,
 ): CrewMember {
+  const { seed, broken, restartGuard } = wish;
+  const { stayLimitsMs, waitsMs } = chooseScenario(wish);
   const told: Told = {
     client,
     urls: proxies.map(({ url }) => url),
@@ -100,8 +128,11 @@ function startClient(
     tasks: TASKS,
     ttlMs: TTL_MS,
     nodeTimeoutMs: NODE_TIMEOUT_MS,
+    stayLimitsMs,
+    waitsMs,
     seed: seed * CLIENTS + client,
     broken: client === 0 ? broken : undefined,
+    restartGuard,
   };
   const child = spawnScript(new URL("client.ts", import.meta.url), [JSON.stringify(told)]);
   let report: ClientReport | undefined;
@@ -160,7 +191,7 @@ async function keysLeft(servers: readonly RealServer[]): Promise<string[]> {
 }
 
 function createReport(
-  { seed, seconds }: ChaosWish,
+  wish: ChaosWish,
   { occupancy, won }: OverlapDetector,
   { counts, outages }: Injected,
   ends: readonly ClientEnd[],
@@ -171,8 +202,9 @@ function createReport(
     outages.some(({ fromMs, toMs }) => roundMs > fromMs && acquiredMs < toMs),
   ).length;
   return {
-    seed,
-    seconds,
+    seed: wish.seed,
+    seconds: wish.seconds,
+    leastAcquisitions: Math.floor(wish.seconds * chooseScenario(wish).leastLocksPerSecond),
     faults: counts,
     clients: ends.flatMap(({ report }) => (report ? [report] : [])),
     entries: occupancy.entries,
