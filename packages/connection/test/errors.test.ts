@@ -60,7 +60,12 @@ it.each([...CLOSINGS, REFUSED_OR_CLOSED])(
   "the list of causes does not change how '%s' is classified",
   (reason) => {
     // This question makes sure that the list is added only once.
-    const { isRefusedOrClosed: _, describeRefusedClient: __, ...kinds } = errorKinds;
+    const {
+      isRefusedOrClosed: _,
+      describeRefusedClient: __,
+      markQuarantined: ___,
+      ...kinds
+    } = errorKinds;
     const classify = (text: string) => ({
       advice: adviseOnSlowConnection({ notReady: text } as never, 100, { ttlMs: 1_000 } as never),
       kinds: Object.entries(kinds)

@@ -4,6 +4,7 @@ import { refuseMisplacedOptions } from "../src/index.ts";
 
 /** The types do not compile if the Redlock gets an option that is missing here. */
 const REDLOCK_OPTIONS: Record<Exclude<keyof RedlockOptions, "signal">, unknown> = {
+  allowEviction: true,
   autoExtend: false,
   clock: {},
   driftFactor: 0.1,

@@ -11,9 +11,8 @@ export class KnownServers {
   readonly #histories = new Map<string, ServerHistory>();
 
   find(address: string): ServerHistory {
-    const history = this.#histories.get(address) ?? new ServerHistory();
-    this.#histories.set(address, history);
-    return history;
+    if (!this.#histories.has(address)) this.#histories.set(address, new ServerHistory());
+    return this.#histories.get(address) as ServerHistory;
   }
 
   /**
