@@ -85,12 +85,12 @@ export class OwnConnection {
    */
   watch(
     key: string,
+    sentMs: number,
     answer: Promise<unknown>,
     onError: (error: unknown) => unknown,
   ): Promise<unknown> {
     const isWatched = !this.#watched;
-    this.#watched ??= { key, sentMs: performance.now(), isGivenUp: false };
-    const { sentMs } = this.#watched;
+    this.#watched ??= { key, sentMs, isGivenUp: false };
     this.#pendingCount++;
     return answer.then(
       (reply) => {

@@ -10,7 +10,7 @@ export const delay = (ms: number, reply: unknown = 1) => {
 };
 
 export class FakeServer implements KnownMaster {
-  readonly address = "";
+  readonly address = undefined;
   readonly readEndMs = () => Infinity;
   /** How long it takes to accept or refuse a connection. It may be Infinity. */
   handshakeMs = 0;

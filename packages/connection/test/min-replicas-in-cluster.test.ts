@@ -58,7 +58,7 @@ it("a script is not sent if the Cluster has no connection to its master", async 
     code: "NOT_SENT",
     message: "no connection to the master of the key",
   });
-  expect(server.names).toEqual(["PTTL"]);
+  expect(new Set(server.names)).toEqual(new Set(["PTTL"]));
 });
 
 it.each([

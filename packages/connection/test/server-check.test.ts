@@ -50,7 +50,7 @@ async function connectTo(server: FakeServer, options: Partial<UserClient> = {}) 
     /** Asks for a lock as the core does. Resolves with how long the node abstains, or 0. */
     async lock(key = "a") {
       let outcome = await attempt(key);
-      if (Object(outcome).isRepeatable) outcome = await attempt(key);
+      if (Object(outcome).needsResend) outcome = await attempt(key);
       return outcome === 1 ? 0 : (Object(outcome).quarantinedMs ?? outcome);
     },
     lose: () => connections.at(-1)!.lose(),
@@ -156,18 +156,31 @@ it("all readings have the key of the first, because a proxy chooses its server b
   expect(connections[1]!.log).toEqual(["EVAL a", "EVALSHA b"]);
 });
 
-it("a server that was still loading at its reading is read again, and abstains", async () => {
+it.each([LOADING, "ERR Connection refused"])(
+  "a server whose reading has failed with %s is read again, and abstains",
+  async (message) => {
+    const { lock, lose, reconnect } = await connectTo(startRun("old"));
+    await lock();
+    lose();
+    const restarted = startRun("new");
+    const { EVAL } = restarted.replies;
+    restarted.replies["EVAL"] = new Error(message);
+    await reconnect(restarted);
+    expect(await lock()).toMatchObject({ message });
+    await pass(500);
+    restarted.replies["EVAL"] = EVAL;
+    expect(await lock()).toBe(9_500);
+  },
+);
+
+it("an abstention is recognised in the words of Valkey GLIDE", async () => {
   const { lock, lose, reconnect } = await connectTo(startRun("old"));
   await lock();
   lose();
   const restarted = startRun("new");
-  const { EVAL } = restarted.replies;
-  restarted.replies["EVAL"] = new Error(LOADING);
+  restarted.replies["EVALSHA"] = new Error("ABSTAINS: from new locks");
   await reconnect(restarted);
-  void lock();
-  await pass(1_000);
-  restarted.replies["EVAL"] = EVAL;
-  expect(await lock()).toBe(9_000);
+  expect(await lock()).toBe(PAUSE_MS);
 });
 
 it("locks go on if the reading is forbidden, and it is repeated only once a second", async () => {
@@ -222,3 +235,17 @@ it.each([
     expect([await lock("a"), await lock("b")]).toEqual([leftMs, 0]);
   },
 );
+
+it("a lock follows a slot through several outdated maps, and is checked where it arrives", async () => {
+  const { lock, place, client } = await connectToCluster();
+  const first = startRun("first");
+  place("a", "host:1", first);
+  await lock();
+  first.replies["EVALSHA"] = new Error("MOVED 15495 host:3");
+  let lookups = 0;
+  client.server.replies["PTTL"] = () => {
+    if (++lookups === 3)
+      place("a", "host:3", startRun("third", { ageMs: HOUR_MS, formerMaster: "first" }));
+  };
+  expect(await lock()).toBe(PAUSE_MS);
+});

@@ -113,12 +113,11 @@ export class Router {
       if (isCluster(driver) && isRedirection(error)) {
         // The command was not executed. The driver finds the new place of the key, but would neither wait for the
         // replicas nor check the server. If that matters, it only gets a command that makes it update its slots.
-        if (this.#replication || (options.serverCheck && isMoved(error))) {
-          await driver.sendCommand(options.key, IS_READONLY, ["PTTL", options.key]);
-          if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
-        }
-        if (!this.#replication)
+        const needsOwnConnection = this.#replication || (options.serverCheck && isMoved(error));
+        if (!needsOwnConnection)
           return driver.sendCommand(options.key, IS_READONLY, command, PLAIN_REPLY);
+        await driver.sendCommand(options.key, IS_READONLY, ["PTTL", options.key]);
+        if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
       }
       if (!isNotSent(error) || master.isOpen) throw error;
       // The pool no longer needed that client and closed it before our connection was open.

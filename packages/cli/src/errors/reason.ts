@@ -8,7 +8,7 @@ export function reasonText(cause: Error): string {
   return withoutSecrets(translateOptions(text));
 }
 
-/** Replaces the library's options in its advice with those of the command line. */
+/** Replaces the library's options with those of the command line, in the advice of the adapters' `abstention.ts`. */
 export const translateOptions = (message: string): string =>
   message
     .replaceAll("with restartGuard: false", "with REDLATCH_RESTART_GUARD=off")

@@ -1,5 +1,5 @@
 import type { Command } from "@redlatch/core";
-import { markNotSent, NODES_READ_SERVER } from "@redlatch/core/internal";
+import { NODES_READ_SERVER } from "@redlatch/core/internal";
 import type { Connection, KnownMaster, Master, UserClient } from "../driver.ts";
 import { runOnMaster } from "../run-on-master.ts";
 import { Acknowledgements } from "./acknowledgements.ts";
@@ -54,14 +54,11 @@ function awaitReplicas(
       const [, , , key = firstKey] = command;
       if (!connection.findMaster) return sendTo(connection, command, key);
       // A Cluster would pass a script and its WAIT to different servers.
-      return runOnMaster(connection, key, (master) => {
-        if (master) return sendTo(master, command, key);
-        throw markNotSent(new Error("no connection to the master of the key"));
-      });
+      return runOnMaster(connection, key, (master) => sendTo(master, command, key));
     },
   };
 }
 
-/** Every vote is the reply to a script. A reading of the server is none, and must not depend on the replicas. */
+/** Only scripts yield votes. The reading of a server is a script, too, but has to work while replicas are missing. */
 const isVote = ([name, script, _keyCount, key]: Command): boolean =>
   name.startsWith("EVAL") && key !== undefined && script !== NODES_READ_SERVER.lua;

@@ -1,14 +1,10 @@
 import type { Command } from "@redlatch/core";
 import {
-  ABSTAINS,
-  cannotStore,
-  errorText,
-  isRedirection,
-  isReplica,
-  isServerError,
-  markRepeatable,
+  isAbstention,
+  isForbidden,
+  isUnsupported,
+  markNeedsResend,
   type ServerCheck,
-  wasRejectedBeforeWriting,
 } from "@redlatch/core/internal";
 import type { KnownMaster } from "../driver.ts";
 import { evictionError, quarantineError } from "./abstention.ts";
@@ -33,10 +29,10 @@ export class CheckedServer implements Contact {
   readonly #master: KnownMaster;
   readonly #history: ServerHistory;
   #answeredMs = -Infinity;
-  #givenUpMs = Infinity;
+  #doubtedMs = Infinity;
   /** When the last reading has arrived. Undefined before the first one. */
   #readMs: number | undefined;
-  #hasFailedToRead = false;
+  #wasRefused = false;
   #eviction: Eviction | undefined;
   /** The reading in flight. */
   #reading: Promise<void> | undefined;
@@ -44,8 +40,7 @@ export class CheckedServer implements Contact {
   constructor(servers: KnownServers, master: KnownMaster) {
     this.#servers = servers;
     this.#master = master;
-    this.#history = servers.find(master.address);
-    this.#history.add(this);
+    this.#history = servers.add(master.address, this);
   }
 
   get answeredMs(): number {
@@ -53,60 +48,54 @@ export class CheckedServer implements Contact {
   }
 
   get endedMs(): number {
-    return Math.min(this.#givenUpMs, this.#master.readEndMs());
+    return Math.min(this.#doubtedMs, this.#master.readEndMs());
   }
 
   /** Whether its readings may be those of an earlier server, so that a new object has to take its place. */
   get isObsolete(): boolean {
-    return this.#givenUpMs < Infinity || this.#history !== this.#servers.find(this.#master.address);
+    return this.#doubtedMs < Infinity || this.#history.isClosed;
   }
 
-  /** Call it if the driver may have reconnected by itself. */
-  giveUp(): void {
-    if (this.#readMs !== undefined) this.#givenUpMs = performance.now();
+  /** Ends this contact, because the driver may have reconnected to another server by itself. */
+  noteHiddenReconnection(): void {
+    if (this.#readMs !== undefined) this.#doubtedMs = performance.now();
   }
 
   /** Notes that the server has answered a command. That counts only once a reading has said which server it is. */
   noteAnswer(key: string, sentMs: number): void {
     if (this.#readMs !== undefined) this.#answeredMs = Math.max(this.#answeredMs, sentMs);
-    else if (this.#history.run) this.#read(key);
+    else if (this.#servers.key !== undefined) this.#read(key);
   }
 
   /** Sends an acquisition, or a command that inspects a lock. */
-  send(command: Command, key: string, check: ServerCheck, nodeName: string): Promise<unknown> {
-    if (check.report) return this.#inspect(command, key, check, nodeName);
+  send(command: Command, key: string, check: ServerCheck, nowMs: number): Promise<unknown> {
+    if (check.report) return this.#inspect(command, key, check);
     const master = this.#master;
-    const nowMs = performance.now();
     const reading = this.#isDue(check, nowMs) ? this.#read(key) : undefined;
     const options = this.#chooseOptions(check, nowMs);
     if (!options) return master.send(command, key);
     return master.send([...command, ...options], key).catch(async (error) => {
-      if (!errorText(error).includes(ABSTAINS)) throw error;
+      if (!isAbstention(error)) throw error;
       await reading;
       this.noteAnswer(key, nowMs);
       const abstention = this.#findAbstention(check, performance.now());
-      throw abstention ?? markRepeatable(new Error("the server was still being checked"));
+      throw abstention ?? markNeedsResend(new Error("the server was still being checked"));
     });
   }
 
-  async #inspect(
-    command: Command,
-    key: string,
-    check: ServerCheck,
-    nodeName: string,
-  ): Promise<unknown> {
-    const isInDoubt = this.#suspectChange(check, performance.now()).length > 0;
+  async #inspect(command: Command, key: string, check: ServerCheck): Promise<unknown> {
+    const isInDoubt = this.#chooseRestartOptions(check, performance.now()).length > 0;
     const reading = isInDoubt ? this.#read(key).catch(() => {}) : undefined;
     const reply = await this.#master.send(command, key);
     await reading;
     const abstention = this.#findAbstention(check, performance.now());
-    if (abstention) check.report?.(nodeName, abstention);
+    if (abstention) check.report?.(abstention);
     return reply;
   }
 
   #isDue({ refusedRisk }: ServerCheck, nowMs: number): boolean {
     if (this.#readMs === undefined) return true;
-    const repeats = this.#hasFailedToRead || (this.#eviction && refusedRisk !== undefined);
+    const repeats = this.#wasRefused || (this.#eviction && refusedRisk !== undefined);
     return Boolean(repeats) && nowMs - this.#readMs >= READ_EVERY_MS;
   }
 
@@ -119,13 +108,13 @@ export class CheckedServer implements Contact {
       return ["abstains", "1"];
     if (!isOutdated || this.#servers.isUnreadable) return undefined;
     const risk = refusedRisk === undefined ? [] : ["risk", `${refusedRisk}`];
-    const options = [...risk, ...this.#suspectChange(check, nowMs)];
+    const options = [...risk, ...this.#chooseRestartOptions(check, nowMs)];
     return options.length > 0 ? options : undefined;
   }
 
-  #suspectChange({ pauseMs }: ServerCheck, nowMs: number): string[] {
+  #chooseRestartOptions({ pauseMs }: ServerCheck, nowMs: number): string[] {
     if (pauseMs === 0 || this.#readMs !== undefined) return [];
-    return this.#servers.suspectChange(this.#master.address, this, nowMs - pauseMs);
+    return this.#servers.chooseRestartOptions(this.#history, this, nowMs - pauseMs);
   }
 
   #findAbstention(check: ServerCheck, nowMs: number): Error | undefined {
@@ -145,7 +134,7 @@ export class CheckedServer implements Contact {
   /** Starts a reading, unless one is in flight. Rejects if the server cannot answer at the moment. */
   #read(key: string): Promise<void> {
     if (this.#reading) return this.#reading;
-    const reading = this.#readAndCompare(this.#servers.key ?? key);
+    const reading = this.#readAndNote(this.#servers.key ?? key);
     const end = (): void => {
       this.#reading = undefined;
     };
@@ -154,25 +143,19 @@ export class CheckedServer implements Contact {
     return reading;
   }
 
-  async #readAndCompare(key: string): Promise<void> {
-    const servers = this.#servers;
-    const { address } = this.#master;
+  async #readAndNote(key: string): Promise<void> {
     const sentMs = performance.now();
-    const reading = await readServer(this.#master, key, address === "").catch(ignoreRefusal);
+    const reading = await readServer(this.#master, key).catch(ignoreRefusal);
     this.#readMs = performance.now();
-    this.#hasFailedToRead = !reading;
+    this.#wasRefused = !reading;
     this.#eviction = reading?.eviction;
-    servers.isUnreadable = !reading?.run && !reading?.eviction;
-    if (!reading?.run) return;
-    if (address === "") servers.key = key;
-    servers.compare(address, reading.run, this);
-    this.#answeredMs = Math.max(this.#answeredMs, sentMs);
+    this.#servers.noteReading(this.#history, this, key, reading ?? {});
+    this.noteAnswer(key, sentMs);
   }
 }
 
-/** Locks go on if an ACL or a proxy refuses the reading itself. Other errors would also fail the lock. */
+/** Locks go on if an ACL or the server refuses the reading itself. After any other error, the server stays in doubt. */
 function ignoreRefusal(error: unknown): undefined {
-  const failsLocks = wasRejectedBeforeWriting(error) || isRedirection(error) || isReplica(error);
-  if (failsLocks || cannotStore(error) || !isServerError(error)) throw error;
+  if (!isForbidden(error) && !isUnsupported(error)) throw error;
   return undefined;
 }

@@ -1,58 +1,79 @@
 import { GRACE_MS } from "../time-limits.ts";
-import { NEVER_PROMOTED, type Run } from "./reading.ts";
+import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
 
-/** The servers of one node, by their addresses. Only a Cluster has several. They outlive the node's connections. */
+/** The servers of one node. Only a Cluster has several, by their addresses. They outlive the node's connections. */
 export class KnownServers {
-  /** The key of the first reading. Later ones use it, too, because a proxy chooses its server by the key. */
-  key: string | undefined;
-  /** Whether the server has refused the last reading, so that scripts need not ask. */
-  isUnreadable = false;
-  readonly #histories = new Map<string, ServerHistory>();
+  readonly #histories = new Map<string | undefined, ServerHistory>();
+  #key: string | undefined;
+  #isUnreadable = false;
 
-  find(address: string): ServerHistory {
-    if (!this.#histories.has(address)) this.#histories.set(address, new ServerHistory());
-    return this.#histories.get(address) as ServerHistory;
+  /** The key of the first reading that has named a run. Later ones use it, because a proxy chooses its server by it. */
+  get key(): string | undefined {
+    return this.#key;
+  }
+
+  /** Whether the last reading was refused, so that scripts need not look at the server. */
+  get isUnreadable(): boolean {
+    return this.#isUnreadable;
+  }
+
+  /** Adds a connection to the history of its address, and returns that. */
+  add(address: string | undefined, contact: Contact): ServerHistory {
+    const history = this.#histories.get(address) ?? new ServerHistory();
+    history.add(contact);
+    this.#histories.set(address, history);
+    for (const other of this.#listOthers(history)) if (other.isOver) this.#delete(other);
+    return history;
   }
 
   /**
-   * The options with which a script abstains if its server may have replaced another one after `sinceMs`. They serve
-   * until `contact` has its first reading, and may suspect too much.
+   * Chooses the options with which a script abstains if its server may have replaced another one after `sinceMs`. They
+   * serve until `contact` has its first reading, and may suspect too much.
    */
-  suspectChange(address: string, contact: Contact, sinceMs: number): string[] {
-    const history = this.find(address);
+  chooseRestartOptions(history: ServerHistory, contact: Contact, sinceMs: number): string[] {
     if (history.mayHaveChanged(contact, sinceMs)) {
       const id = history.run?.replicationId;
       return id ? ["expects", `master_replid:${id}`] : ["abstains", "1"];
     }
-    const mayBeSuccessor = this.#listOthers(address).some(
-      ([, other]) => other.answeredMs > sinceMs,
-    );
+    const mayBeSuccessor = this.#listOthers(history).some(({ answeredMs }) => answeredMs > sinceMs);
     return mayBeSuccessor ? ["expects", NEVER_PROMOTED] : [];
   }
 
-  /** Notes the run that `contact` has read. */
-  compare(address: string, run: Run, contact: Contact): void {
-    const history = this.find(address);
+  /** Notes what `contact` has read with this key. */
+  noteReading(history: ServerHistory, contact: Contact, key: string, reading: Reading): void {
+    const { run, eviction } = reading;
+    this.#isUnreadable = !run && !eviction;
+    if (!run) return;
+    this.#key ??= key;
     const isNewMaster = run.replicationId !== history.run?.replicationId;
-    history.compare(run, contact);
-    if (isNewMaster && run.formerMasterId) this.#followFailover(address, run);
+    history.noteRun(run, contact);
+    if (isNewMaster && run.formerMasterId) this.#followFailover(history, run);
   }
 
   /** In a Cluster, the successor of a master has another address. A master that only gets slots was not its replica. */
-  #followFailover(address: string, { formerMasterId }: Run): void {
-    const others = this.#listOthers(address);
-    const former = others.find(([, { run }]) => run?.replicationId === formerMasterId);
-    const candidates = former ? [former] : others.filter(([, other]) => mayBeReplaced(other));
-    for (const [, { answeredMs }] of candidates) this.find(address).noteChange(answeredMs);
-    if (former) this.#histories.delete(former[0]);
+  #followFailover(successor: ServerHistory, { formerMasterId }: Run): void {
+    const others = this.#listOthers(successor);
+    const former = others.find(({ run }) => run?.replicationId === formerMasterId);
+    for (const { answeredMs } of former ? [former] : others.filter(mayBeReplaced))
+      successor.noteChange(answeredMs);
+    if (former) this.#delete(former);
   }
 
-  #listOthers(address: string): [address: string, history: ServerHistory][] {
-    return [...this.#histories].filter(([other]) => other !== address);
+  #listOthers(history: ServerHistory): ServerHistory[] {
+    return [...this.#histories.values()].filter((other) => other !== history);
+  }
+
+  #delete(history: ServerHistory): void {
+    history.close();
+    for (const [address, other] of this.#histories)
+      if (other === history) this.#histories.delete(address);
   }
 }
 
-/** A master that had no replica at its reading has got another replication ID since. So only its silence tells. */
+/**
+ * A master gets another replication ID with its first replica, so its successor may name an ID that was never read. Such
+ * a master counts as replaced if its connection is lost or silent.
+ */
 const mayBeReplaced = ({ run, endedMs }: ServerHistory): boolean =>
   !run?.hasBacklog && performance.now() - endedMs > GRACE_MS;

@@ -1,5 +1,5 @@
 import { NODES_READ_SERVER, replyText } from "@redlatch/core/internal";
-import type { Master } from "../driver.ts";
+import type { KnownMaster } from "../driver.ts";
 
 /** One run of a server, from its start to its end. */
 export interface Run {
@@ -31,13 +31,11 @@ export interface Reading {
 /** What `INFO replication` contains on a server that was never promoted. */
 export const NEVER_PROMOTED = "second_repl_offset:-1";
 
-/**
- * Asks in a script, because twemproxy closes a connection that gets INFO.
- *
- * @param isRouted - Whether a proxy may need `key` to choose a server. A Cluster would redirect it.
- */
-export async function readServer(master: Master, key: string, isRouted: boolean): Promise<Reading> {
-  const keys = isRouted ? [key] : [];
+/** Asks in a script, because twemproxy closes a connection that gets INFO. */
+export async function readServer(master: KnownMaster, key: string): Promise<Reading> {
+  // A proxy needs a key to choose its server. The master of a Cluster might redirect one.
+  const isInCluster = master.address !== undefined;
+  const keys = isInCluster ? [] : [key];
   const sentMs = performance.now();
   const reply = await master.send(["EVAL", NODES_READ_SERVER.lua, `${keys.length}`, ...keys], key);
   const info = replyText(reply ?? "");

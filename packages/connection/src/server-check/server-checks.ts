@@ -36,17 +36,17 @@ export class ServerChecks {
     command: Command,
     key: string,
     check: ServerCheck,
-    nodeName: string,
+    nowMs: number,
   ): Promise<unknown> {
-    if (this.#isCluster)
-      return this.#sendToCluster(connection.driver, command, key, check, nodeName);
-    return this.#findServer(connection).send(command, key, check, nodeName);
+    if (this.#isCluster) return this.#sendToCluster(connection.driver, command, key, check);
+    return this.#findServer(connection).send(command, key, check, nowMs);
   }
 
-  /** A driver that keeps no order may reconnect by itself. Only its errors and forgotten scripts hint at that. */
+  /** The client of a `supervisedNode` with `ordered: false` may reconnect by itself. Only its errors hint at that. */
   noteError(connection: OwnConnection, error: unknown): void {
     if (!this.#client.hasSeveralMasters || this.#isCluster || isNotSent(error)) return;
-    if (isUnknownScript(error) || !isServerError(error)) this.#findServer(connection).giveUp();
+    if (isUnknownScript(error) || !isServerError(error))
+      this.#findServer(connection).noteHiddenReconnection();
   }
 
   /** Whether a connection leads to a whole Cluster. node-redis has one for each master instead. */
@@ -60,20 +60,18 @@ export class ServerChecks {
     else if (!this.#isCluster) this.#findServer(connection).noteAnswer(key, sentMs);
   }
 
-  async #sendToCluster(
+  #sendToCluster(
     cluster: Connection,
     command: Command,
     key: string,
     check: ServerCheck,
-    nodeName: string,
   ): Promise<unknown> {
     if (!cluster.findMaster) return cluster.send(command, key);
     return runOnMaster(cluster, key, async (master) => {
-      if (!master) return cluster.send(command, key);
       const server = this.#findMaster(master);
       const sentMs = performance.now();
       try {
-        const reply = await server.send(command, key, check, nodeName);
+        const reply = await server.send(command, key, check, sentMs);
         server.noteAnswer(key, sentMs);
         return reply;
       } catch (error) {
@@ -90,7 +88,7 @@ export class ServerChecks {
     if (known && !known.isObsolete) return known;
     const { isInCluster, name } = this.#client;
     return this.#add(connection, {
-      address: isInCluster ? name : "",
+      address: isInCluster ? name : undefined,
       send: (command, key) => connection.driver.send(command, key),
       readEndMs: () => connection.silentSinceMs,
     });

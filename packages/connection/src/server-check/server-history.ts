@@ -19,6 +19,7 @@ export class ServerHistory {
   /** The connections since then. They may have led to that run or to a later one. */
   #unread: Contact[] = [];
   #changedMs = -Infinity;
+  #isClosed = false;
 
   get run(): Run | undefined {
     return this.#known?.run;
@@ -39,6 +40,22 @@ export class ServerHistory {
     return this.#changedMs;
   }
 
+  /** Whether all its connections have ended so long ago that they can cause no pause. */
+  get isOver(): boolean {
+    const oldestMs = performance.now() - MAX_PAUSE_MS;
+    const contacts = this.#known ? [this.#known.contact, ...this.#unread] : this.#unread;
+    return contacts.every(({ endedMs }) => endedMs < oldestMs);
+  }
+
+  /** Whether the node has forgotten it. If its address becomes a master again, that gets a new history. */
+  get isClosed(): boolean {
+    return this.#isClosed;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+  }
+
   add(contact: Contact): void {
     const oldestMs = performance.now() - MAX_PAUSE_MS;
     this.#unread = [...this.#unread.filter(({ endedMs }) => endedMs > oldestMs), contact];
@@ -50,8 +67,8 @@ export class ServerHistory {
     return this.#listEarlier(contact, now).some(({ endedMs }) => endedMs > sinceMs);
   }
 
-  /** Compares the run that `contact` has read with what is known. */
-  compare(run: Run, contact: Contact): void {
+  /** Notes the run that `contact` has read, and the change if it is another one. */
+  noteRun(run: Run, contact: Contact): void {
     // A replaced connection may still answer.
     if (this.#known && contact.openedMs < this.#known.contact.openedMs) return;
     if (run.id !== this.run?.id) {

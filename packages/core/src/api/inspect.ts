@@ -1,12 +1,11 @@
 import type { Engine } from "../acquire/engine.ts";
-import type { ServerCheck } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { findHolder, type Holder, quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
 import { readLineStatuses } from "../line/lines.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
 import { failedVote, requestVote } from "../nodes/run-script.ts";
-import { choosePauseMs } from "../nodes/server-check.ts";
+import { reportPause } from "../nodes/server-check.ts";
 import { examineAll } from "../quorum/restart-guard.ts";
 import { sendRound } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";
@@ -53,26 +52,24 @@ export async function inspect(
   const mutex = new MutexPrimitive([resource], settings);
   // No key has a new token, so the nodes report every holder as another client.
   const contents = { value: settings.random.token(), fence: undefined };
-  const pauses = new Map<string, Vote>();
-  const serverCheck: ServerCheck = {
-    pauseMs: choosePauseMs(settings),
-    report: (node, abstention) => pauses.set(node, failedVote(node, abstention)),
-  };
+  const pauses: Vote[] = [];
   const round = sendRound(engine.nodeGroup, {
     key: mutex.key,
     settings,
     hasEnoughVotes: needsEveryVote,
-    send(node, _, onVote, options) {
+    send(node, index, onVote, options) {
       const read = mutex.read(node, contents);
       const command = engine.lines.addVisit(node, read, { lines: lines ?? mutex.lines });
-      options.serverCheck = serverCheck;
-      requestVote(node, { ...command, isRepeatable: true }, options, onVote);
+      const reporting = reportPause(node, settings, (abstention) => {
+        pauses[index] = failedVote(node.name, abstention);
+      });
+      requestVote(reporting, { ...command, isRepeatable: true }, options, onVote);
     },
   });
   await round.complete();
   const guards = settings.restartGuard ? await examineAll(engine.nodeGroup, settings) : [];
   const nodes = round.votes.map((vote, index) =>
-    toNodeInspection(vote, guards[index] ?? pauses.get(vote.node)),
+    toNodeInspection(vote, guards[index] ?? pauses[index]),
   );
   const { nodes: names, id: _, ...holder } = findHolder(round.votes);
   hideFromLogs(holder, "token");

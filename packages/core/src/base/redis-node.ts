@@ -37,7 +37,7 @@ export interface ServerCheck {
   /** It abstains if at least this much is at risk of eviction (`lua/include/eviction.lua`). */
   readonly refusedRisk?: number | undefined;
   /** If present, the command only reads. The adapter then passes the error of a node that abstains to this function. */
-  readonly report?: (node: string, abstention: Error) => void;
+  readonly report?: (abstention: Error) => void;
 }
 
 /** Tells a driver when to bring its client's reads up to date, so that a new holder sees the previous one's writes. */

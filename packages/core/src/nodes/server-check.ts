@@ -1,4 +1,4 @@
-import type { ServerCheck } from "../base/redis-node.ts";
+import { defineNode, type RedisNode, type ServerCheck } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 
@@ -6,8 +6,7 @@ import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 export type Purpose = "work" | "result" | "record";
 
 /** For how long a node abstains after a restart or failover, so that the locks that it has forgotten can expire. */
-export const choosePauseMs = ({ ttlMs, maxPauseMs }: Settings): number =>
-  Math.min(ttlMs, maxPauseMs);
+const chooseQuarantineMs = ({ ttlMs, maxPauseMs }: Settings): number => Math.min(ttlMs, maxPauseMs);
 
 /** What an adapter has to check before its server grants a new lock. Undefined if that is nothing. */
 export function chooseServerCheck(
@@ -15,8 +14,20 @@ export function chooseServerCheck(
   purpose: Purpose = "work",
 ): ServerCheck | undefined {
   const { allowEviction } = settings;
-  const pauseMs = choosePauseMs(settings);
+  const pauseMs = chooseQuarantineMs(settings);
   if (purpose === "record" || (allowEviction && pauseMs === 0)) return undefined;
   const risk = purpose === "result" ? RESULTS_AT_RISK : LOCKS_AT_RISK;
   return { pauseMs, refusedRisk: allowEviction ? undefined : risk };
+}
+
+/** Wraps a node for a command that only reads. Its adapter then reports if the node abstains after a restart or failover. */
+export function reportPause(
+  node: RedisNode,
+  settings: Settings,
+  report: (abstention: Error) => void,
+): RedisNode {
+  const serverCheck = { pauseMs: chooseQuarantineMs(settings), report };
+  return defineNode(node.name, (command, { key, signal }) =>
+    node.send(command, { key, signal, serverCheck }),
+  );
 }

@@ -7,10 +7,6 @@
 --   risk       the node abstains if at least this much is at risk of eviction (eviction.lua)
 --- @include eviction
 
--- What the error of a node that abstains begins with.
---- @export
-local ABSTAINS = 'ABSTAINS '
-
 -- Returns the error with which the node abstains, if it has to.
 local function checkServer(options)
   local abstains = options.abstains or (options.risk and readEvictionRisk() >= tonumber(options.risk))
@@ -18,5 +14,5 @@ local function checkServer(options)
     local info = redis.pcall('INFO', 'replication')
     abstains = type(info) ~= 'string' or not info:find(options.expects, 1, true)
   end
-  return abstains and redis.error_reply(ABSTAINS .. 'from new locks')
+  return abstains and redis.error_reply('ABSTAINS from new locks')
 end
