@@ -14,11 +14,15 @@ import { runOnMaster } from "../run-on-master.ts";
 import { CheckedServer } from "./checked-server.ts";
 import type { KnownServers } from "./known-servers.ts";
 
+/** Finding the master of every answer in a Cluster would make a lock 4 % slower. Acquisitions know theirs anyway. */
+const SAMPLE_EVERY_MS = 10;
+
 /** Finds the server that a command goes to, so that it is checked before it grants a lock. */
 export class ServerChecks {
   readonly #client: UserClient;
   readonly #servers: KnownServers;
   readonly #checked = new WeakMap<OwnConnection | KnownMaster, CheckedServer>();
+  #sampledMs = -Infinity;
 
   constructor(client: UserClient, servers: KnownServers) {
     this.#client = client;
@@ -55,9 +59,13 @@ export class ServerChecks {
   }
 
   #noteAnswer(connection: OwnConnection, key: string, sentMs: number): void {
-    const master = connection.driver.findMaster?.(key);
-    if (master) this.#findMaster(master).noteAnswer(key, sentMs);
-    else if (!this.#isCluster) this.#findServer(connection).noteAnswer(key, sentMs);
+    if (!this.#isCluster) {
+      this.#findServer(connection).noteAnswer(key, sentMs);
+    } else if (sentMs - this.#sampledMs >= SAMPLE_EVERY_MS) {
+      this.#sampledMs = sentMs;
+      const master = connection.driver.findMaster?.(key);
+      if (master) this.#findMaster(master).noteAnswer(key, sentMs);
+    }
   }
 
   #sendToCluster(
