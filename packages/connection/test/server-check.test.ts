@@ -39,8 +39,8 @@ function startRun(id: string, { ageMs = 0, formerMaster = "", hasBacklog = true 
 async function connectTo(server: FakeServer, options: Partial<UserClient> = {}) {
   const supervised = await superviseConnected({ ...options, server } as Partial<UserClient>);
   const { supervisor, client, connections } = supervised;
-  const serverCheck = { pauseMs: PAUSE_MS, refusedRisk: LOCKS_AT_RISK };
-  const attempt = (key: string) => {
+  const attempt = (key: string, wait?: { waitedMs(): number }) => {
+    const serverCheck = { pauseMs: PAUSE_MS, refusedRisk: LOCKS_AT_RISK, wait };
     const options = { key, signal: new AbortController().signal, serverCheck };
     return peek(supervisor.send(["EVALSHA", "sha", "1", key], options, "node"));
   };
@@ -110,6 +110,19 @@ it("after a failover the pause counts from the last answer, also over a later co
   lose();
   await reconnect(startRun("replica", { ageMs: HOUR_MS }));
   expect(await lock()).toBe(7_000);
+});
+
+it("a call that has slept through a failover pauses from the loss of the connection, and a new call does not", async () => {
+  const { attempt, lose, reconnect } = await connectTo(startRun("old"));
+  const startMs = performance.now();
+  const sleeper = { waitedMs: () => performance.now() - startMs };
+  await attempt("a", sleeper);
+  await pass(5_000);
+  lose();
+  await pass(1_000);
+  await reconnect(startRun("replica", { ageMs: HOUR_MS }));
+  expect(await attempt("a", sleeper)).toMatchObject({ quarantinedMs: 9_000 });
+  expect(await attempt("a", { waitedMs: () => 0 })).toMatchObject({ quarantinedMs: 4_000 });
 });
 
 it("a process that has never locked notices a restart, even two connections later", async () => {

@@ -51,13 +51,17 @@ export interface Driver extends IoredisClient {
     readonly replyMapping?: string;
     readonly disableClientInfo?: boolean;
     readonly scaleReads?: unknown;
+    readonly natMap?: Readonly<Record<string, Address>> | ((address: string) => Address | null);
     readonly role?: string;
     readonly sentinels?: readonly Address[];
     readonly sentinelCommandTimeout?: number;
   };
   /** Only a Cluster has them. Undocumented, so only name.ts and this file read them. */
   readonly startupNodes?: readonly (string | number | Address)[];
-  /** Of a Cluster: by slot, the address of its master first. Undocumented. Without it `minReplicas` is refused. */
+  /**
+   * Of a Cluster: by slot, the address of its master first. Undocumented. Without it `minReplicas` is refused, and
+   * no master is checked for restarts and eviction.
+   */
   readonly slots?: readonly (readonly string[] | undefined)[];
   /**
    * Undocumented, so only the files in `sockets` use it. Without it commands are not batched into one write, the

@@ -18,10 +18,10 @@ export function routeCluster(
   const findMaster = (key: string): KnownMaster | undefined => {
     const slot = computeHashSlot((cluster.options.keyPrefix ?? "") + key);
     const address = cluster.slots?.[slot]?.[0];
-    return cluster
-      .nodes("master")
-      .map(getMaster)
-      .find((master) => master.address === address);
+    const known = cluster.nodes("master").map(getMaster);
+    const find = (wanted: string | undefined) => known.find((master) => master.address === wanted);
+    // After a MOVED, ioredis 5 lists the address that the server has named, until it has refreshed its slots.
+    return find(address) ?? find(address && applyNatMap(cluster, address));
   };
   return {
     send: (command) => send(cluster, command),
@@ -33,6 +33,11 @@ export function routeCluster(
       passKeepAliveToSubscriber(cluster);
     },
   };
+}
+
+function applyNatMap({ options: { natMap } }: Driver, address: string): string | undefined {
+  const mapped = typeof natMap === "function" ? natMap(address) : natMap?.[address];
+  return mapped ? `${mapped.host}:${mapped.port}` : undefined;
 }
 
 function followMaster(node: Driver): KnownMaster {

@@ -189,6 +189,20 @@ describe.each(drivers)("a Cluster of $driver", ({ Cluster }) => {
     expect(node.atMostOnce).toBe(true);
   });
 
+  it("a lock finds its master while the slots have an address that natMap has not translated yet", async () => {
+    await using other = await startCluster(1);
+    const server = other.servers[0]!;
+    await using proxy = await tcpProxy(server);
+    const announced = `127.0.0.1:${server.port}`;
+    const mapped = { host: "127.0.0.1", port: proxy.port };
+    const client = closing(new Cluster([mapped], { natMap: { [announced]: mapped } }));
+    const lockClient = await getLockDriver(client);
+    // ioredis 5 does this for the slot of a MOVED.
+    lockClient.slots.fill([announced]);
+    await using redlock = new Redlock([ioredisNode(client)]);
+    expect(await redlock.tryUsing("a", () => 1)).toEqual({ ran: true, value: 1 });
+  });
+
   it("a command fails fast after the Cluster was disconnected", async () => {
     const { client, node } = make();
     await send(node, ["SET", "a", "1"]);

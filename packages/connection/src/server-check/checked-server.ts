@@ -123,8 +123,8 @@ export class CheckedServer implements Contact {
     return leftMs > 0 ? quarantineError(Math.ceil(leftMs)) : undefined;
   }
 
-  #pauseLeftMs({ pauseMs }: ServerCheck, nowMs: number): number {
-    return this.#history.changedMs + pauseMs - nowMs;
+  #pauseLeftMs({ pauseMs, wait }: ServerCheck, nowMs: number): number {
+    return this.#history.findChangeMs(wait, nowMs) + pauseMs - nowMs;
   }
 
   #isTooFull({ refusedRisk = Infinity }: ServerCheck): boolean {

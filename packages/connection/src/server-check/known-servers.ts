@@ -33,10 +33,11 @@ export class KnownServers {
    */
   chooseRestartOptions(history: ServerHistory, contact: Contact, sinceMs: number): string[] {
     if (history.mayHaveChanged(contact, sinceMs)) {
-      const id = history.run?.replicationId;
-      return id ? ["expects", `master_replid:${id}`] : ["abstains", "1"];
+      return history.run ? ["expects", `run_id:${history.run.id}`] : ["abstains", "1"];
     }
-    const mayBeSuccessor = this.#listOthers(history).some(({ answeredMs }) => answeredMs > sinceMs);
+    const mayBeSuccessor = this.#listOthers(history).some(
+      ({ run, endedMs }) => run && endedMs > sinceMs,
+    );
     return mayBeSuccessor ? ["expects", NEVER_PROMOTED] : [];
   }
 
@@ -55,8 +56,8 @@ export class KnownServers {
   #followFailover(successor: ServerHistory, { formerMasterId }: Run): void {
     const others = this.#listOthers(successor);
     const former = others.find(({ run }) => run?.replicationId === formerMasterId);
-    for (const { answeredMs } of former ? [former] : others.filter(mayBeReplaced))
-      successor.noteChange(answeredMs);
+    for (const other of former ? [former] : others.filter(mayBeReplaced))
+      successor.noteFailover(other);
     if (former) this.#delete(former);
   }
 

@@ -1,4 +1,4 @@
-import { MAX_PAUSE_MS } from "@redlatch/core/internal";
+import { MAX_PAUSE_MS, type ServerCheck } from "@redlatch/core/internal";
 import type { Run } from "./reading.ts";
 
 /** When a connection has shown that its server runs. Times are those of `performance.now()`. */
@@ -12,6 +12,9 @@ export interface Contact {
 /** A proxy without a server accepts connections, too, but soon closes them. */
 const SHORTEST_CONTACT_MS = 1_000;
 
+/** A waiting call asks at least this often by default. A longer silence is an outage. */
+const LONGEST_SLEEP_MS = 10_000;
+
 /** What this process knows about the servers behind one address, and when one has replaced another. */
 export class ServerHistory {
   /** The run that was read last, and the connection that has read it. */
@@ -19,6 +22,8 @@ export class ServerHistory {
   /** The connections since then. They may have led to that run or to a later one. */
   #unread: Contact[] = [];
   #changedMs = -Infinity;
+  /** The latest time at which the previous run may have ended, if the process was not idle. */
+  #latestChangeMs = -Infinity;
   #isClosed = false;
 
   get run(): Run | undefined {
@@ -35,11 +40,6 @@ export class ServerHistory {
     return this.#known?.contact.endedMs ?? Infinity;
   }
 
-  /** When the previous run was last known to run. */
-  get changedMs(): number {
-    return this.#changedMs;
-  }
-
   /** Whether all its connections have ended so long ago that they can cause no pause. */
   get isOver(): boolean {
     const oldestMs = performance.now() - MAX_PAUSE_MS;
@@ -50,6 +50,14 @@ export class ServerHistory {
   /** Whether the node has forgotten it. If its address becomes a master again, that gets a new history. */
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+
+  /** When the previous run was last known to run, for a call with this wait. */
+  findChangeMs(wait: ServerCheck["wait"], nowMs: number): number {
+    if (!wait || this.#latestChangeMs < nowMs - MAX_PAUSE_MS) return this.#changedMs;
+    // A call that the previous run has answered may have slept through its end, while the holder extended the lock.
+    const wasWaiting = nowMs - wait.waitedMs() <= this.#changedMs;
+    return wasWaiting ? this.#latestChangeMs : this.#changedMs;
   }
 
   close(): void {
@@ -76,14 +84,24 @@ export class ServerHistory {
       // an idle connection to a dead or demoted master may have lasted until now.
       const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
       const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
-      this.noteChange(Math.max(restartMs, this.answeredMs));
+      this.#noteChange(restartMs, restartMs);
+      if (restartMs <= this.answeredMs) this.noteFailover(this);
     }
     this.#known = { run, contact };
     this.#unread = this.#unread.filter(({ openedMs }) => openedMs > contact.openedMs);
   }
 
-  noteChange(changedMs: number): void {
+  /** Notes that the server has taken the place of the run that `former` knows. */
+  noteFailover({ answeredMs, endedMs }: ServerHistory): void {
+    this.#noteChange(
+      answeredMs,
+      Math.min(endedMs, answeredMs + LONGEST_SLEEP_MS, performance.now()),
+    );
+  }
+
+  #noteChange(changedMs: number, latestMs: number): void {
     this.#changedMs = Math.max(this.#changedMs, changedMs);
+    this.#latestChangeMs = Math.max(this.#latestChangeMs, changedMs, latestMs);
   }
 
   /** The connections that have led to a server before `beforeMs`, except for the unread `current` one. */

@@ -10,6 +10,8 @@ export interface WaitPolicy {
   /** Whether it stays out of the line on the nodes. The candidates of an election need no order. */
   readonly ignoresLine?: boolean;
   readonly holderDelay?: HolderDelay;
+  /** The whole wait of a candidate, which makes one call after another. */
+  readonly campaign?: CancellableWait;
   /** Its turn in the local queue, if that is not an ordinary one. */
   readonly turn?: Turn | undefined;
   /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */

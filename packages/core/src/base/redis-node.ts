@@ -36,6 +36,8 @@ export interface ServerCheck {
   readonly pauseMs: number;
   /** It abstains if at least this much is at risk of eviction (`lua/include/eviction.lua`). */
   readonly refusedRisk?: number | undefined;
+  /** The wait of the call. One that was waiting at a failover was not idle, however seldom it asks. */
+  readonly wait?: { waitedMs(): number } | undefined;
   /** If present, the command only reads. The adapter then passes the error of a node that abstains to this function. */
   readonly report?: (abstention: Error) => void;
 }

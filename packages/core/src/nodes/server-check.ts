@@ -12,12 +12,13 @@ const chooseQuarantineMs = ({ ttlMs, maxPauseMs }: Settings): number => Math.min
 export function chooseServerCheck(
   settings: Settings,
   purpose: Purpose = "work",
+  wait?: ServerCheck["wait"],
 ): ServerCheck | undefined {
   const { allowEviction } = settings;
   const pauseMs = chooseQuarantineMs(settings);
   if (purpose === "record" || (allowEviction && pauseMs === 0)) return undefined;
   const risk = purpose === "result" ? RESULTS_AT_RISK : LOCKS_AT_RISK;
-  return { pauseMs, refusedRisk: allowEviction ? undefined : risk };
+  return { pauseMs, refusedRisk: allowEviction ? undefined : risk, wait };
 }
 
 /** Wraps a node for a command that only reads. Its adapter then reports if the node abstains after a restart or failover. */

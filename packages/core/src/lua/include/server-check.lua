@@ -3,7 +3,7 @@
 -- without another round trip.
 --
 --   abstains   the node abstains in any case
---   expects    the node abstains unless `INFO replication` contains this text
+--   expects    the node abstains unless the section `server` or `replication` of INFO contains this text
 --   risk       the node abstains if at least this much is at risk of eviction (eviction.lua)
 --- @include eviction
 
@@ -11,8 +11,11 @@
 local function checkServer(options)
   local abstains = options.abstains or (options.risk and readEvictionRisk() >= tonumber(options.risk))
   if options.expects and not abstains then
-    local info = redis.pcall('INFO', 'replication')
-    abstains = type(info) ~= 'string' or not info:find(options.expects, 1, true)
+    local function hasText(section)
+      local info = redis.pcall('INFO', section)
+      return type(info) == 'string' and info:find(options.expects, 1, true)
+    end
+    abstains = not hasText('server') and not hasText('replication')
   end
   return abstains and redis.error_reply('ABSTAINS from new locks')
 end

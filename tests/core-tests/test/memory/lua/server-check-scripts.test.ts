@@ -73,12 +73,12 @@ describe.each([
   });
 
   it(`only the expected server grants ${kind}`, () => {
-    const expectingA = take("expects", "master_replid:a");
+    const expectingA = take("expects", "run_id:a");
     setInfo({});
     expectAbstention(expectingA);
-    setInfo({ replication: { master_replid: "b", master_replid2: "a" } });
+    setInfo({ server: { run_id: "b" }, replication: { master_replid: "a" } });
     expectAbstention(expectingA);
-    setInfo({ replication: { master_replid: "a" } });
+    setInfo({ server: { run_id: "a" } });
     expectingA();
     expect(node.dump()["lock"]?.remainingMs).toBe(1_000);
   });
@@ -89,6 +89,12 @@ describe.each([
     take("risk", LOCKS_AT_RISK)();
     expect(node.dump()["lock"]?.remainingMs).toBe(1_000);
   });
+});
+
+it("a node also finds the expected text in the section on replication", () => {
+  setInfo({ server: {}, replication: { second_repl_offset: -1 } });
+  const options = ["expects", "second_repl_offset:-1"];
+  expect(node.run(scripts.MUTEX_ACQUIRE, ["lock"], "mine", 1_000, ...options)).toBe(1);
 });
 
 it("a node that abstains returns the result of once, but not an expired one", () => {

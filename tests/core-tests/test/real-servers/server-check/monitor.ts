@@ -43,6 +43,7 @@ export const listLockWrites = (lines: readonly string[]): string[] =>
 /** The adapter for node-redis finds out with such a key which database its client uses. */
 const isDatabaseCheck = (line: string): boolean => line.includes('":own"');
 
-const isReading = (line: string): boolean => line.includes('lua] "INFO" "server"');
+/** Only the script of a reading names this field. Locks that are sent beside it may ask INFO, too. */
+const isReading = (line: string): boolean => line.includes("eviction_risk");
 
 export const countReadings = (lines: readonly string[]): number => lines.filter(isReading).length;

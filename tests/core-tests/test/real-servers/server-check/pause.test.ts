@@ -11,7 +11,14 @@ import {
   Semaphore,
   tryAcquireOrExtendByOwner,
 } from "@redlatch/core";
-import { follow, pollUntil, startServers, tcpProxy } from "@redlatch/test-servers";
+import {
+  follow,
+  pollUntil,
+  type RealServer,
+  startForwarder,
+  startServers,
+  tcpProxy,
+} from "@redlatch/test-servers";
 import { describe, it, type TestContext } from "vitest";
 import { LOCKS } from "../kinds/locks.ts";
 import { listLockWrites, startMonitor } from "./monitor.ts";
@@ -77,6 +84,37 @@ describe.concurrent("the pause", () => {
     await redlock.acquire("a", { ttlMs: 600_000, waitMs: 60_000 });
     context.expect(performance.now() - usedMs).toBeGreaterThan(LONGEST_PAUSE_MS);
     context.expect(performance.now() - usedMs).toBeLessThan(2 * LONGEST_PAUSE_MS);
+  });
+
+  it("a candidate that has slept through a failover waits until the forgotten term has expired", async (context) => {
+    const { servers } = await stopAfter(context, startServers(2));
+    const [master, replica] = servers as [RealServer, RealServer];
+    const target = { host: master.host, port: master.port };
+    const address = await startForwarder(target);
+    context.onTestFinished(() => address.stop());
+    await master.command("SET", "lock:a", "another leader", "PX", "60000");
+    const redlock = connect(context, { url: `redis://127.0.0.1:${address.port}` });
+    // The replica is older than the candidate's first attempt, and no later one comes before the failover.
+    await sleep(2_500);
+    const leaseMs = 6_000;
+    const election = new Election(redlock, "a", {
+      leaseMs,
+      renewDeadlineMs: 5_000,
+      retryPeriodMs: 4_000,
+    });
+    const attempted = new Promise((resolve) => redlock.on("attempt", resolve));
+    let electedMs = 0;
+    const lead = () => {
+      electedMs = performance.now();
+    };
+    const running = election.run(lead, { once: true });
+    await attempted;
+    await sleep(1_500);
+    const failoverMs = performance.now();
+    target.port = replica.port;
+    await master.kill();
+    await running;
+    context.expect(electedMs - failoverMs).toBeGreaterThan(leaseMs);
   });
 
   it("a scheduled job with default options waits for the end of a pause, and then runs", async (context) => {
