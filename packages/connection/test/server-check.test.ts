@@ -169,7 +169,7 @@ it("all readings have the key of the first, because a proxy chooses its server b
   expect(connections[1]!.log).toEqual(["EVAL a", "EVALSHA b"]);
 });
 
-it.each([LOADING, "ERR Connection refused"])(
+it.each([LOADING, "ERR Connection refused", "OOM command not allowed"])(
   "a server whose reading has failed with %s is read again, and abstains",
   async (message) => {
     const { lock, lose, reconnect } = await connectTo(startRun("old"));
@@ -196,14 +196,17 @@ it("an abstention is recognised in the words of Valkey GLIDE", async () => {
   expect(await lock()).toBe(PAUSE_MS);
 });
 
-it("locks go on if the reading is forbidden, and it is repeated only once a second", async () => {
-  const server = startRun("same");
-  server.replies["EVAL"] = new Error("NOPERM No permissions to access a key");
-  const { lock } = await connectTo(server);
-  expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 1]);
-  await pass(1_000);
-  expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 2]);
-});
+it.each(["NOPERM No permissions to access a key", "ERR command is disabled"])(
+  "locks go on if the reading gets %s, and it is repeated only once a second",
+  async (message) => {
+    const server = startRun("same");
+    server.replies["EVAL"] = new Error(message);
+    const { lock } = await connectTo(server);
+    expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 1]);
+    await pass(1_000);
+    expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 2]);
+  },
+);
 
 /** A Cluster in which each key has the master that `place` has given it. */
 async function connectToCluster() {

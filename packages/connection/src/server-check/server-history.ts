@@ -55,7 +55,7 @@ export class ServerHistory {
   /** When the previous run was last known to run, for a call with this wait. */
   findChangeMs(wait: ServerCheck["wait"], nowMs: number): number {
     if (!wait || this.#latestChangeMs < nowMs - MAX_PAUSE_MS) return this.#changedMs;
-    // A call that the previous run has answered may have slept through its end, while the holder extended the lock.
+    // A waiting call may have slept through the failover, while the holder extended its lock on the old master.
     const wasWaiting = nowMs - wait.waitedMs() <= this.#changedMs;
     return wasWaiting ? this.#latestChangeMs : this.#changedMs;
   }

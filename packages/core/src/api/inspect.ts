@@ -60,10 +60,10 @@ export async function inspect(
     send(node, index, onVote, options) {
       const read = mutex.read(node, contents);
       const command = engine.lines.addVisit(node, read, { lines: lines ?? mutex.lines });
-      const reporting = reportPause(node, settings, (abstention) => {
+      const serverCheck = reportPause(settings, (abstention) => {
         pauses[index] = failedVote(node.name, abstention);
       });
-      requestVote(reporting, { ...command, isRepeatable: true }, options, onVote);
+      requestVote(node, { ...command, isRepeatable: true, serverCheck }, options, onVote);
     },
   });
   await round.complete();

@@ -1,4 +1,4 @@
-import { defineNode, type RedisNode, type ServerCheck } from "../base/redis-node.ts";
+import type { ServerCheck } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 
@@ -21,14 +21,11 @@ export function chooseServerCheck(
   return { pauseMs, refusedRisk: allowEviction ? undefined : risk, wait };
 }
 
-/** Wraps a node for a command that only reads. Its adapter then reports if the node abstains after a restart or failover. */
-export function reportPause(
-  node: RedisNode,
+/** The check of a command that only reads. The adapter reports if its node abstains after a restart or failover. */
+export const reportPause = (
   settings: Settings,
   report: (abstention: Error) => void,
-): RedisNode {
-  const serverCheck = { pauseMs: chooseQuarantineMs(settings), report };
-  return defineNode(node.name, (command, { key, signal }) =>
-    node.send(command, { key, signal, serverCheck }),
-  );
-}
+): ServerCheck => ({
+  pauseMs: chooseQuarantineMs(settings),
+  report,
+});
