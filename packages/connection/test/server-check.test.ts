@@ -176,15 +176,31 @@ it.each([LOADING, "ERR Connection refused", "OOM command not allowed"])(
     await lock();
     lose();
     const restarted = startRun("new");
-    const { EVAL } = restarted.replies;
-    restarted.replies["EVAL"] = new Error(message);
+    const { replies } = restarted;
+    const failure = new Error(message);
+    restarted.replies = { EVAL: failure, EVALSHA: failure };
     await reconnect(restarted);
     expect(await lock()).toMatchObject({ message });
     await pass(500);
-    restarted.replies["EVAL"] = EVAL;
+    // The server comes back between a reading and its lock.
+    const failOnce = () => {
+      restarted.replies = replies;
+      return failure;
+    };
+    restarted.replies = { ...replies, EVAL: failOnce };
     expect(await lock()).toBe(9_500);
   },
 );
+
+it("the healthy shards behind a proxy grant locks while the shard of the readings is down", async () => {
+  const { lock, lose, reconnect } = await connectTo(startRun("first shard"));
+  await lock("a");
+  lose();
+  const others = startRun("second shard");
+  others.replies["EVAL"] = new Error("ERR Connection refused");
+  await reconnect(others);
+  expect([await lock("b"), await lock("c")]).toEqual([0, 0]);
+});
 
 it("an abstention is recognised in the words of Valkey GLIDE", async () => {
   const { lock, lose, reconnect } = await connectTo(startRun("old"));

@@ -2,6 +2,7 @@ import type { Command } from "@redlatch/core";
 import {
   isAbstention,
   isForbidden,
+  isReplica,
   isUnsupported,
   markNeedsResend,
   type ServerCheck,
@@ -9,7 +10,7 @@ import {
 import type { KnownMaster } from "../driver.ts";
 import { evictionError, quarantineError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
-import { type Eviction, readServer } from "./reading.ts";
+import { type Eviction, type Reading, readServer } from "./reading.ts";
 import type { Contact, ServerHistory } from "./server-history.ts";
 
 /** How often a server that may evict is read while it gets new locks. */
@@ -32,7 +33,7 @@ export class CheckedServer implements Contact {
   #doubtedMs = Infinity;
   /** When the last reading has arrived. Undefined before the first one. */
   #readMs: number | undefined;
-  #wasRefused = false;
+  #lacksReading = false;
   #eviction: Eviction | undefined;
   /** The reading in flight. */
   #reading: Promise<void> | undefined;
@@ -76,7 +77,7 @@ export class CheckedServer implements Contact {
     if (!options) return master.send(command, key);
     return master.send([...command, ...options], key).catch(async (error) => {
       if (!isAbstention(error)) throw error;
-      await reading;
+      await reading?.catch(() => this.#readAgain(key));
       this.noteAnswer(key, nowMs);
       const abstention = this.#findAbstention(check, performance.now());
       throw abstention ?? markNeedsResend(new Error("the server was still being checked"));
@@ -95,7 +96,7 @@ export class CheckedServer implements Contact {
 
   #isDue({ refusedRisk }: ServerCheck, nowMs: number): boolean {
     if (this.#readMs === undefined) return true;
-    const repeats = this.#wasRefused || (this.#eviction && refusedRisk !== undefined);
+    const repeats = this.#lacksReading || (this.#eviction && refusedRisk !== undefined);
     return Boolean(repeats) && nowMs - this.#readMs >= READ_EVERY_MS;
   }
 
@@ -146,11 +147,30 @@ export class CheckedServer implements Contact {
   async #readAndNote(key: string): Promise<void> {
     const sentMs = performance.now();
     const reading = await readServer(this.#master, key).catch(ignoreRefusal);
+    this.#noteReading(key, reading);
+    this.noteAnswer(key, sentMs);
+  }
+
+  /**
+   * Repeats a reading that has failed although the lock's script ran. If it fails again while the lock's server answers,
+   * it goes to another shard behind the same connection. That must not stop the locks of the healthy ones.
+   */
+  async #readAgain(key: string): Promise<void> {
+    try {
+      await this.#read(key);
+    } catch (error) {
+      if (isReplica(error)) throw error;
+      await this.#master.send(["PTTL", key], key);
+      this.#noteReading(key, undefined);
+    }
+  }
+
+  /** @param reading - Undefined if the server gives none. */
+  #noteReading(key: string, reading: Reading | undefined): void {
     this.#readMs = performance.now();
-    this.#wasRefused = !reading;
+    this.#lacksReading = !reading;
     this.#eviction = reading?.eviction;
     this.#servers.noteReading(this.#history, this, key, reading ?? {});
-    this.noteAnswer(key, sentMs);
   }
 }
 

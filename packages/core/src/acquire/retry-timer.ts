@@ -1,5 +1,5 @@
 import { roundTimeoutMs } from "../base/settings.ts";
-import { untilQuarantineEndsMs } from "../base/vote.ts";
+import { untilPauseEndsMs } from "../nodes/server-check.ts";
 import { backoffMs, FAILURES_UNTIL_LONGEST, splitVoteDelayMs } from "../waiting/backoff.ts";
 import type { Call } from "./call.ts";
 import {
@@ -124,6 +124,6 @@ export class RetryTimer {
     if (isBlockedByQuarantine(failure)) this.#failures = FAILURES_UNTIL_LONGEST;
     const attemptMs = attemptDurationMs(this.#call, failure);
     const delayMs = backoffMs(this.#call.settings, this.#failures++, attemptMs, uniform);
-    return Math.min(delayMs, untilQuarantineEndsMs(failure.votes));
+    return Math.min(delayMs, untilPauseEndsMs(failure.votes, this.#call.settings));
   }
 }

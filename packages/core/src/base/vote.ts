@@ -62,10 +62,6 @@ export const isSkipped = (vote: Vote): boolean =>
 export const hasNoReplyYet = (vote: Vote): boolean =>
   vote.outcome === "failed" && vote.reason !== undefined;
 
-/** How long it takes until the first of the nodes in quarantine votes again. Infinity if there are none. */
-export const untilQuarantineEndsMs = (votes: readonly Vote[]): number =>
-  Math.min(...votes.map((vote) => (vote as FailedVote).quarantinedMs ?? Infinity));
-
 /** The answer of one node. */
 export type Vote = GrantedVote | DeniedVote | FailedVote;
 

@@ -1,5 +1,6 @@
 import type { ServerCheck } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
+import type { FailedVote, Vote } from "../base/vote.ts";
 import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 
 /** What a lock is for. The lock of `once` protects work whose `result` is stored, or only the storing of a `record`. */
@@ -8,17 +9,35 @@ export type Purpose = "work" | "result" | "record";
 /** For how long a node abstains after a restart or failover, so that the locks that it has forgotten can expire. */
 const chooseQuarantineMs = ({ ttlMs, maxPauseMs }: Settings): number => Math.min(ttlMs, maxPauseMs);
 
+/** How long it takes until the first pause after a restart or failover ends. Infinity if no node has one. */
+export function untilPauseEndsMs(votes: readonly Vote[], { restartGuard }: Settings): number {
+  if (restartGuard) return Infinity;
+  return Math.min(...votes.map((vote) => (vote as FailedVote).quarantinedMs ?? Infinity));
+}
+
+/** A class, for the reason that `shortLived` gives. */
+class NewLockCheck implements ServerCheck {
+  readonly pauseMs: number;
+  readonly refusedRisk: number | undefined;
+  readonly wait: ServerCheck["wait"];
+
+  constructor(settings: Settings, purpose: Purpose, wait: ServerCheck["wait"]) {
+    const risk = purpose === "result" ? RESULTS_AT_RISK : LOCKS_AT_RISK;
+    this.pauseMs = chooseQuarantineMs(settings);
+    this.refusedRisk = settings.allowEviction ? undefined : risk;
+    this.wait = wait;
+  }
+}
+
 /** What an adapter has to check before its server grants a new lock. Undefined if that is nothing. */
 export function chooseServerCheck(
   settings: Settings,
   purpose: Purpose = "work",
   wait?: ServerCheck["wait"],
 ): ServerCheck | undefined {
-  const { allowEviction } = settings;
-  const pauseMs = chooseQuarantineMs(settings);
-  if (purpose === "record" || (allowEviction && pauseMs === 0)) return undefined;
-  const risk = purpose === "result" ? RESULTS_AT_RISK : LOCKS_AT_RISK;
-  return { pauseMs, refusedRisk: allowEviction ? undefined : risk, wait };
+  const areChecksOff = settings.allowEviction && settings.maxPauseMs === 0;
+  if (purpose === "record" || areChecksOff) return undefined;
+  return new NewLockCheck(settings, purpose, wait);
 }
 
 /** The check of a command that only reads. The adapter reports if its node abstains after a restart or failover. */
