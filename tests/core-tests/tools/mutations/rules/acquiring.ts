@@ -103,6 +103,21 @@ export const ACQUIRING: readonly Mutation[] = [
   {
     // Nodes that waited for an undo and were therefore not asked in time do not count as failed.
     name: "waiting for nodes that are behind an undo",
+    conditions: {
+      nodes: 4,
+      clients: 5,
+      options: { ttlMs: 300, waitMs: 30, nodeTimeoutMs: 120, retryDelayMs: 2 },
+      traits: {
+        resources: ["a"],
+        link: {
+          leastDelayMs: 0.1,
+          typicalDelayMs: 5,
+          ordered: false,
+          honoursAbort: false,
+          rejects: 0,
+        },
+      },
+    },
     violates: ["agreement"],
     where: "Claim.#setKeys",
     anchor: "requestVote(node, this.$asked.read(node, this, 0), $options, $onVote);",
