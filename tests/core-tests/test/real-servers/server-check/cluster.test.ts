@@ -155,6 +155,7 @@ describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
       [replica, masters[0]],
     ] as const) {
       await untilReplicated(from, to);
+      await untilKnownAsReplica(to, [...masters, replica]);
       await to.command("CLUSTER", "FAILOVER");
       await untilReplaced(from, [...masters, replica]);
       await expectPause(context, redlock, { server: to, usedMs, resource: `{b}${to.port}` });
@@ -190,6 +191,18 @@ describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
     context.expect(listLockWrites(await monitor.take())).toEqual([]);
   });
 });
+
+/** Servers ignore the `CLUSTER FAILOVER` of a former master until gossip has told them that it is a replica now. */
+async function untilKnownAsReplica(
+  replica: RealServer,
+  servers: readonly RealServer[],
+): Promise<void> {
+  const entry = new RegExp(`^${await readId(replica)} \\S+ \\S*slave`, "m");
+  for (const server of servers)
+    await pollUntil("the server knows the replica", async () =>
+      entry.test(String(await server.command("CLUSTER", "NODES"))),
+    );
+}
 
 /** Resolves when none of the servers routes slots to the former master. */
 async function untilReplaced(former: RealServer, servers: readonly RealServer[]): Promise<void> {
