@@ -192,7 +192,7 @@ it.each([LOADING, "ERR Connection refused", "OOM command not allowed"])(
   },
 );
 
-it("the healthy shards behind a proxy grant locks while the shard of the readings is down", async () => {
+it("the healthy shards behind a proxy grant locks while the shard of the readings is down, which then pauses", async () => {
   const { lock, lose, reconnect } = await connectTo(startRun("first shard"));
   await lock("a");
   lose();
@@ -200,6 +200,9 @@ it("the healthy shards behind a proxy grant locks while the shard of the reading
   others.replies["EVAL"] = new Error("ERR Connection refused");
   await reconnect(others);
   expect([await lock("b"), await lock("c")]).toEqual([0, 0]);
+  lose();
+  await reconnect(startRun("first shard, restarted"));
+  expect(await lock("a")).toBe(PAUSE_MS);
 });
 
 it("an abstention is recognised in the words of Valkey GLIDE", async () => {
@@ -267,6 +270,16 @@ it.each([
     expect([await lock("a"), await lock("b")]).toEqual([leftMs, 0]);
   },
 );
+
+it("a master that refuses INFO does not turn off the check of the others", async () => {
+  const { lock, place } = await connectToCluster();
+  const endFirst = place("a", "host:1", startRun("old"));
+  place("b", "host:2", new FakeServer({ EVAL: "", EVALSHA: 1 }));
+  expect([await lock("a"), await lock("b")]).toEqual([0, 0]);
+  endFirst();
+  place("a", "host:1", startRun("new"));
+  expect([await lock("a"), await lock("b")]).toEqual([PAUSE_MS, 0]);
+});
 
 it("a lock follows a slot through several outdated maps, and is checked where it arrives", async () => {
   const { lock, place, client } = await connectToCluster();

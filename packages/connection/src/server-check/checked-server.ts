@@ -107,7 +107,7 @@ export class CheckedServer implements Contact {
       this.#readMs === undefined || (this.#eviction && nowMs - this.#readMs > OUTDATED_MS);
     if (this.#pauseLeftMs(check, nowMs) > 0 || (!isOutdated && this.#isTooFull(check)))
       return ["abstains", "1"];
-    if (!isOutdated || this.#servers.isUnreadable) return undefined;
+    if (!isOutdated || this.#history.isUnreadable) return undefined;
     const risk = refusedRisk === undefined ? [] : ["risk", `${refusedRisk}`];
     const options = [...risk, ...this.#chooseRestartOptions(check, nowMs)];
     return options.length > 0 ? options : undefined;

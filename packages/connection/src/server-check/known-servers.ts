@@ -6,16 +6,10 @@ import { type Contact, ServerHistory } from "./server-history.ts";
 export class KnownServers {
   readonly #histories = new Map<string | undefined, ServerHistory>();
   #key: string | undefined;
-  #isUnreadable = false;
 
   /** The key of the first reading that has named a run. Later ones use it, because a proxy chooses its server by it. */
   get key(): string | undefined {
     return this.#key;
-  }
-
-  /** Whether the last reading was refused, so that scripts need not look at the server. */
-  get isUnreadable(): boolean {
-    return this.#isUnreadable;
   }
 
   /** Adds a connection to the history of its address, and returns that. */
@@ -44,7 +38,7 @@ export class KnownServers {
   /** Notes what `contact` has read with this key. */
   noteReading(history: ServerHistory, contact: Contact, key: string, reading: Reading): void {
     const { run, eviction } = reading;
-    this.#isUnreadable = !run && !eviction;
+    history.isUnreadable = !run && !eviction && !history.run;
     if (!run) return;
     this.#key ??= key;
     const isNewMaster = run.replicationId !== history.run?.replicationId;

@@ -17,6 +17,8 @@ const LONGEST_SLEEP_MS = 10_000;
 
 /** What this process knows about the servers behind one address, and when one has replaced another. */
 export class ServerHistory {
+  /** Whether the server refuses INFO and has never named a run, so that scripts need not look at it. */
+  isUnreadable = false;
   /** The run that was read last, and the connection that has read it. */
   #known: { readonly run: Run; readonly contact: Contact } | undefined;
   /** The connections since then. They may have led to that run or to a later one. */
