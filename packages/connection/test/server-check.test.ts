@@ -169,7 +169,7 @@ it("all readings have the key of the first, because a proxy chooses its server b
   expect(connections[1]!.log).toEqual(["EVAL a", "EVALSHA b"]);
 });
 
-it.each([LOADING, "ERR Connection refused", "OOM command not allowed"])(
+it.each([LOADING, "ERR Connection refused", "OOM command not allowed", "the queue is disabled"])(
   "a server whose reading has failed with %s is read again, and abstains",
   async (message) => {
     const { lock, lose, reconnect } = await connectTo(startRun("old"));
@@ -193,16 +193,18 @@ it.each([LOADING, "ERR Connection refused", "OOM command not allowed"])(
 );
 
 it("the healthy shards behind a proxy grant locks while the shard of the readings is down, which then pauses", async () => {
-  const { lock, lose, reconnect } = await connectTo(startRun("first shard"));
+  const { lock, lose, reconnect } = await connectTo(startRun("first"));
   await lock("a");
   lose();
-  const others = startRun("second shard");
+  const others = startRun("second");
   others.replies["EVAL"] = new Error("ERR Connection refused");
   await reconnect(others);
-  expect([await lock("b"), await lock("c")]).toEqual([0, 0]);
+  expect([await lock("b"), await lock("c"), countReadings(others)]).toEqual([0, 0, 2]);
+  await pass(1_000);
+  expect([await lock("b"), await lock("c"), countReadings(others)]).toEqual([0, 0, 3]);
   lose();
-  await reconnect(startRun("first shard, restarted"));
-  expect(await lock("a")).toBe(PAUSE_MS);
+  await reconnect(startRun("restarted"));
+  expect(await lock("a")).toBe(9_000);
 });
 
 it("an abstention is recognised in the words of Valkey GLIDE", async () => {

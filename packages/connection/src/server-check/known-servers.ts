@@ -38,7 +38,7 @@ export class KnownServers {
   /** Notes what `contact` has read with this key. */
   noteReading(history: ServerHistory, contact: Contact, key: string, reading: Reading): void {
     const { run, eviction } = reading;
-    history.isUnreadable = !run && !eviction && !history.run;
+    history.noteReadability(Boolean(run ?? eviction));
     if (!run) return;
     this.#key ??= key;
     const isNewMaster = run.replicationId !== history.run?.replicationId;

@@ -17,8 +17,6 @@ const LONGEST_SLEEP_MS = 10_000;
 
 /** What this process knows about the servers behind one address, and when one has replaced another. */
 export class ServerHistory {
-  /** Whether the server refuses INFO and has never named a run, so that scripts need not look at it. */
-  isUnreadable = false;
   /** The run that was read last, and the connection that has read it. */
   #known: { readonly run: Run; readonly contact: Contact } | undefined;
   /** The connections since then. They may have led to that run or to a later one. */
@@ -27,6 +25,7 @@ export class ServerHistory {
   /** The latest time at which the previous run may have ended, if the process was not idle. */
   #latestChangeMs = -Infinity;
   #isClosed = false;
+  #wasReadable = true;
 
   get run(): Run | undefined {
     return this.#known?.run;
@@ -54,6 +53,11 @@ export class ServerHistory {
     return this.#isClosed;
   }
 
+  /** Whether the server refuses INFO and has never named a run, so that scripts need not look at it. */
+  get isUnreadable(): boolean {
+    return !this.#wasReadable && !this.#known;
+  }
+
   /** When the previous run was last known to run, for a call with this wait. */
   findChangeMs(wait: ServerCheck["wait"], nowMs: number): number {
     if (!wait || this.#latestChangeMs < nowMs - MAX_PAUSE_MS) return this.#changedMs;
@@ -75,6 +79,11 @@ export class ServerHistory {
   mayHaveChanged(contact: Contact, sinceMs: number): boolean {
     const now = performance.now();
     return this.#listEarlier(contact, now).some(({ endedMs }) => endedMs > sinceMs);
+  }
+
+  /** Notes whether a reading has said anything about the server. */
+  noteReadability(isReadable: boolean): void {
+    this.#wasReadable = isReadable;
   }
 
   /** Notes the run that `contact` has read, and the change if it is another one. */

@@ -58,11 +58,12 @@ export async function inspect(
     settings,
     hasEnoughVotes: needsEveryVote,
     send(node, index, onVote, options) {
-      const read = mutex.read(node, contents);
-      const command = engine.lines.addVisit(node, read, { lines: lines ?? mutex.lines });
       const serverCheck = reportPause(settings, (abstention) => {
         pauses[index] = failedVote(node.name, abstention);
       });
+      // If the node rejects the keys of the line, it gets this command alone.
+      const read = { ...mutex.read(node, contents), serverCheck };
+      const command = engine.lines.addVisit(node, read, { lines: lines ?? mutex.lines });
       requestVote(node, { ...command, isRepeatable: true, serverCheck }, options, onVote);
     },
   });

@@ -33,6 +33,7 @@ import {
   listVotes,
   lockOver,
   readAnswer,
+  readInfo,
   SHORT_TTL_MS,
   startServer,
   startVersion,
@@ -162,6 +163,11 @@ describe.concurrent("the pause", () => {
   it("a process that is connected, but has never locked, pauses after a restart", async (context) => {
     const server = await startServer(context);
     const redlock = connect(context, server);
+    // These are the connections of the client, of its node, and of the question.
+    await pollUntil(
+      "the node is connected",
+      async () => (await readInfo(server, "connected_clients")) === "3",
+    );
     // The uptime of a server is only exact to a second, so a shorter connection proves nothing.
     await sleep(4_000);
     await server.restart();
@@ -266,6 +272,15 @@ describe.concurrent("the pause", () => {
       .expect(nodes)
       .toMatchObject([{ state: "quarantined", quarantinedMs: context.expect.any(Number) }]);
   });
+
+  it("inspect reports a pause if an ACL forbids the key of the line", async (context) => {
+    const server = await startServer(context);
+    const { redlock } = await connectAndRestart(context, server);
+    await ask(redlock, "a");
+    await server.command("ACL", "SETUSER", "default", "resetkeys", "~lock:b");
+    const { nodes } = await redlock.inspect("b");
+    context.expect(nodes).toMatchObject([{ state: "quarantined" }]);
+  });
 });
 
 describe.concurrent("no needless pause", () => {
@@ -359,11 +374,13 @@ describe.concurrent("what goes on during a pause", () => {
     for (const [kind, create] of Object.entries(LOCKS))
       leases.push(await create(redlock, kind).acquire());
     await pause();
-    for (const lease of leases) {
-      await lease.extend(120_000);
-      context.expect(lease.remainingMs()).toBeGreaterThan(60_000);
-      context.expect(await lease.release()).toBe("released");
-    }
+    await Promise.all(
+      leases.map(async (lease) => {
+        await lease.extend(120_000);
+        context.expect(lease.remainingMs()).toBeGreaterThan(60_000);
+        context.expect(await lease.release()).toBe("released");
+      }),
+    );
     await expectStillPaused();
   });
 
