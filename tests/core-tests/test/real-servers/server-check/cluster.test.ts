@@ -149,18 +149,17 @@ describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
   it("with minReplicas, the slots of a master pause after a failover, and again after the way back", async (context) => {
     const { masters, replica } = await startWithReplica(context);
     const redlock = await open(context, masters, { minReplicas: 1, timeoutMs: 5_000 });
-    let usedMs = await useLock(redlock, "{b}earlier");
     for (const [from, to] of [
       [masters[0], replica],
       [replica, masters[0]],
     ] as const) {
-      await untilReplicated(from, to);
       await untilKnownAsReplica(to, [...masters, replica]);
+      const usedMs = performance.now();
+      await redlock.acquire(`{c}${to.port}`, { ttlMs: 2_000, waitMs: 30_000 });
+      await untilReplicated(from, to);
       await to.command("CLUSTER", "FAILOVER");
       await untilReplaced(from, [...masters, replica]);
       await expectPause(context, redlock, { server: to, usedMs, resource: `{b}${to.port}` });
-      usedMs = performance.now();
-      await redlock.acquire(`{c}${to.port}`, { ttlMs: 2_000, waitMs: 30_000 });
     }
   });
 

@@ -4,6 +4,7 @@ import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
 import {
   follow,
+  pollUntil,
   startSentinel,
   startServers,
   startTwemproxy,
@@ -24,7 +25,6 @@ import {
   lockOver,
   startServer,
   stopAfter,
-  untilMaster,
   useLock,
 } from "./setup.ts";
 
@@ -77,7 +77,10 @@ describe.concurrent.each(kindsWith("sentinel"))("$kind", ({ open }) => {
     await untilReplicated(master, replica);
     const usedMs = await useLock(redlock);
     await sentinel.command("SENTINEL", "FAILOVER", "main");
-    await untilMaster(replica);
+    await pollUntil("Sentinel names the new master", async () => {
+      const address = await sentinel.command("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "main");
+      return String(address).endsWith(`,${replica.port}`);
+    });
     await master.kill();
     await expectPause(context, redlock, { server: replica, usedMs });
     context.expect(await ask(await connect(), "b")).toBe("granted");
