@@ -192,7 +192,7 @@ it.each([LOADING, "ERR Connection refused", "OOM command not allowed", "the queu
   },
 );
 
-it("the healthy shards behind a proxy grant locks while the shard of the readings is down, which then pauses", async () => {
+it("the healthy shards behind a proxy grant locks while the shard of the readings is down, and that shard pauses after a reconnection", async () => {
   const { lock, lose, reconnect } = await connectTo(startRun("first"));
   await lock("a");
   lose();
@@ -217,7 +217,7 @@ it("an abstention is recognised in the words of Valkey GLIDE", async () => {
   expect(await lock()).toBe(PAUSE_MS);
 });
 
-it.each(["NOPERM No permissions to access a key", "ERR command is disabled"])(
+it.each(["NOPERM No permissions to access a key", "ERR EVAL is disabled"])(
   "locks go on if the reading gets %s, and it is repeated only once a second",
   async (message) => {
     const server = startRun("same");

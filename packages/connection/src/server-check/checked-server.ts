@@ -31,7 +31,7 @@ export class CheckedServer implements Contact {
   readonly #history: ServerHistory;
   #answeredMs = -Infinity;
   #doubtedMs = Infinity;
-  /** When the last reading has arrived, or was sent if the server gives none. Undefined before the first one. */
+  /** When the server was last read, or a repeated reading was tried. Undefined before the first one. */
   #readMs: number | undefined;
   #lacksReading = false;
   #eviction: Eviction | undefined;
@@ -146,6 +146,7 @@ export class CheckedServer implements Contact {
 
   async #readAndNote(key: string): Promise<void> {
     const sentMs = performance.now();
+    // It will probably fail again, and the next lock must not repeat it at once.
     if (this.#lacksReading) this.#readMs = sentMs;
     const reading = await readServer(this.#master, key).catch(ignoreRefusal);
     this.#noteReading(key, reading);
