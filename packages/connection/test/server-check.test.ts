@@ -1,8 +1,9 @@
 import type { Command } from "@redlatch/core";
 import { LOCKS_AT_RISK, NODES_READ_SERVER } from "@redlatch/core/internal";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import type { KnownMaster, UserClient } from "../src/index.ts";
-import { FakeServer } from "./fake-driver.ts";
+import { GRACE_MS } from "../src/time-limits.ts";
+import { FakeServer, never } from "./fake-driver.ts";
 import { pass, peek, useFakeTime } from "./fake-time.ts";
 import { LOADING, superviseConnected } from "./supervise.ts";
 
@@ -30,7 +31,8 @@ function startRun(id: string, { ageMs = 0, formerMaster = "", hasBacklog = true 
     ].join("\r\n");
   const acquire = (command: Command) => {
     const expected = command.includes("expects") ? command[command.indexOf("expects") + 1]! : "";
-    const abstains = command.includes("abstains") || !readInfo().includes(expected);
+    const isExpected = expected.split(" ").some((field) => readInfo().includes(field));
+    const abstains = command.includes("abstains") || !isExpected;
     return abstains ? new Error("ABSTAINS from new locks") : 1;
   };
   return new FakeServer({ EVAL: readInfo, EVALSHA: acquire });
@@ -192,21 +194,6 @@ it.each([LOADING, "ERR Connection refused", "OOM command not allowed", "the queu
   },
 );
 
-it("the healthy shards behind a proxy grant locks while the shard of the readings is down, and that shard pauses after a reconnection", async () => {
-  const { lock, lose, reconnect } = await connectTo(startRun("first"));
-  await lock("a");
-  lose();
-  const others = startRun("second");
-  others.replies["EVAL"] = new Error("ERR Connection refused");
-  await reconnect(others);
-  expect([await lock("b"), await lock("c"), countReadings(others)]).toEqual([0, 0, 2]);
-  await pass(1_000);
-  expect([await lock("b"), await lock("c"), countReadings(others)]).toEqual([0, 0, 3]);
-  lose();
-  await reconnect(startRun("restarted"));
-  expect(await lock("a")).toBe(9_000);
-});
-
 it("an abstention is recognised in the words of Valkey GLIDE", async () => {
   const { lock, lose, reconnect } = await connectTo(startRun("old"));
   await lock();
@@ -228,6 +215,106 @@ it.each(["NOPERM No permissions to access a key", "ERR EVAL is disabled"])(
     expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 2]);
   },
 );
+
+describe.each([
+  { state: "refuses connections", fail: () => new Error("ERR Connection refused") },
+  { state: "hangs", fail: never },
+])("behind one connection, while the checked shard $state", ({ fail }) => {
+  /** Each key is on the shard of its name. The readings go to `a`, which fails before a reconnection. */
+  async function loseCheckedShard(other = () => startRun("b", { ageMs: HOUR_MS })) {
+    const shards: Record<string, FakeServer> = { a: startRun("a") };
+    const route = (command: Command) => shards[command[3]!]!.send(command);
+    const connected = await connectTo(new FakeServer({ EVAL: route, EVALSHA: route }));
+    await connected.lock("a");
+    await pass(500);
+    shards["a"] = new FakeServer({ EVAL: fail, EVALSHA: fail });
+    shards["b"] = other();
+    connected.lose();
+    await connected.reconnect();
+    /** Sends a command for `b`. Resolves with its outcome after the time that the checked shard gets to answer. */
+    const sendAndWait = async (check: object) => {
+      const serverCheck = { pauseMs: PAUSE_MS, ...check };
+      const options = { key: "b", signal: new AbortController().signal, serverCheck };
+      const reply = connected.supervisor.send(["EVALSHA", "sha", "1", "b"], options, "node");
+      reply.catch(() => {});
+      await pass(GRACE_MS);
+      return peek(reply);
+    };
+    return { ...connected, shards, sendAndWait };
+  }
+
+  it("another shard waits only for its first lock, also after more reconnections", async () => {
+    const { sendAndWait, attempt, lose, reconnect, shards } = await loseCheckedShard();
+    expect(await sendAndWait({})).toMatchObject({ needsResend: true });
+    expect(await attempt("b")).toBe(1);
+    lose();
+    await reconnect();
+    expect(await attempt("b")).toBe(1);
+    expect(countReadings(shards["b"]!)).toBe(1);
+  });
+
+  it("the locks of another shard do not each repeat the reading", async () => {
+    const { sendAndWait, attempt, shards } = await loseCheckedShard();
+    await sendAndWait({});
+    const countBefore = countReadings(shards["a"]!);
+    for (let count = 0; count < 20; count++) {
+      expect(await attempt("b")).toBe(1);
+      await pass(100);
+    }
+    expect(countReadings(shards["a"]!) - countBefore).toBeLessThanOrEqual(2);
+  });
+
+  it("the checked shard pauses when it is back, although other locks have gone on", async () => {
+    const { sendAndWait, lock, shards } = await loseCheckedShard();
+    await sendAndWait({});
+    expect(await lock("b")).toBe(0);
+    shards["a"] = startRun("restarted");
+    expect(await lock("a")).toBe(PAUSE_MS - GRACE_MS);
+  });
+
+  it("a lock on another shard can be inspected", async () => {
+    const { sendAndWait } = await loseCheckedShard();
+    expect(await sendAndWait({ report() {} })).toBe(1);
+  });
+
+  it("another shard that is about to evict says so", async () => {
+    const { sendAndWait, shards } = await loseCheckedShard();
+    const { replies } = shards["b"]!;
+    const readInfo = replies["EVAL"] as () => string;
+    replies["EVAL"] = () => `${readInfo()}\neviction_risk:2\nmaxmemory_policy:volatile-ttl`;
+    expect(await sendAndWait({ refusedRisk: LOCKS_AT_RISK })).toMatchObject({
+      message: expect.stringMatching(/^OOM /),
+    });
+  });
+
+  // In a pool, the readings can fail on old connections while a new one leads to the successor.
+  it.each([
+    { successor: "may have restarted", run: { ageMs: 0 } },
+    { successor: "was its replica", run: { ageMs: HOUR_MS, formerMaster: "a" } },
+  ])("a server that $successor does not count as another shard", async ({ run }) => {
+    const { sendAndWait } = await loseCheckedShard(() => startRun("b", run));
+    for (let count = 0; count < 2; count++) {
+      const outcome = await sendAndWait({});
+      expect(outcome).not.toBe(1);
+      expect(Object(outcome).needsResend).toBeUndefined();
+    }
+  });
+});
+
+it("the locks of another shard are sent again only after the first reconnection", async () => {
+  const shards: Record<string, FakeServer> = { a: startRun("a"), b: startRun("b") };
+  const route = (command: Command) => shards[command[3]!]!.send(command);
+  const proxy = new FakeServer({ EVAL: route, EVALSHA: route });
+  const { lock, attempt, lose, reconnect } = await connectTo(proxy);
+  await lock("a");
+  await pass(5_000);
+  lose();
+  await reconnect();
+  expect(await attempt("b")).toMatchObject({ needsResend: true });
+  lose();
+  await reconnect();
+  expect(await attempt("b")).toBe(1);
+});
 
 /** A Cluster in which each key has the master that `place` has given it. */
 async function connectToCluster() {

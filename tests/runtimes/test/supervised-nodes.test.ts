@@ -6,7 +6,7 @@ import {
   startServers,
 } from "@redlatch/test-servers";
 import { conformanceCases } from "@redlatch/testing/conformance";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { playIn, reports } from "../src/matrix.ts";
 import { type Remote, type RemoteClient, startRemote } from "../src/remote.ts";
 import { bun, thisNode } from "../src/runtimes.ts";
@@ -24,6 +24,9 @@ function lockSoon(client: RemoteClient): Promise<{ key: string; token: string }>
 
 const countSubscribers = async (server: RealServer, channel: string) =>
   ((await server.command("PUBSUB", "NUMSUB", channel)) as unknown[])[1];
+
+const readUptime = async (server: RealServer) =>
+  Number(/uptime_in_seconds:(\d+)/.exec(`${await server.command("INFO", "server")}`)?.[1]);
 
 /** What becomes of the old primary, by the error with which it then refuses locks. */
 const DEMOTIONS: Record<string, (old: RealServer, next: RealServer) => Promise<unknown>> = {
@@ -144,24 +147,49 @@ describe("Valkey GLIDE with a cluster", () => {
     conformanceCases,
   );
 
-  it("the Cluster stays failed after its second failure, although its healthy shards grant locks", async ({
-    onTestFinished,
-  }) => {
-    await using pool = await startCluster(3);
+  /** The slot of the tag `a` is on the last shard, that of `b` on the first, and that of `c` on the second. */
+  async function lockOnCluster({ onTestFinished }: TestContext, firstTag: string) {
+    const pool = await startCluster(3);
+    onTestFinished(() => pool.stop());
     const [first, , last] = pool.servers as [RealServer, RealServer, RealServer];
     const remote = startRemote(thisNode, "glide-cluster");
     onTestFinished(remote.kill);
+    // A shard that has only just started could be the successor of the checked one.
+    for (const server of pool.servers)
+      await pollUntil("the shard is old enough", async () => (await readUptime(server)) > 3);
     const client = await remote.create([{ url: first.url }]);
-    await lockSoon(client);
+    await client.acquire(`{${firstTag}}:first`);
+    await client.release(`{${firstTag}}:first`);
     await client.recordNodeEvents();
-    await last.kill();
-    // The slot of the tag `a` is on the last shard, and that of `b` on the first.
-    for (let round = 0; round < 3; round++) {
-      await expect(
-        client.acquire(`{a}:${round}`, { waitMs: 0, nodeTimeoutMs: 200 }),
-      ).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
-      await client.acquire(`{b}:${round}`, { fencing: true });
-    }
-    expect(await client.listNodeEvents()).toEqual(["nodeFailed", "nodeRecovered", "nodeFailed"]);
-  });
+    return { client, last };
+  }
+
+  it.for(["a", "b"])(
+    "the Cluster stays failed after its second failure, although its healthy shards grant locks, after a first lock on {%s}",
+    async (firstTag, context) => {
+      const { client, last } = await lockOnCluster(context, firstTag);
+      await last.kill();
+      for (let round = 0; round < 3; round++) {
+        await expect(
+          client.acquire(`{a}:${round}`, { waitMs: 0, nodeTimeoutMs: 200 }),
+        ).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
+        await client.acquire(`{b}:${round}`, { fencing: true });
+      }
+      expect(await client.listNodeEvents()).toEqual(["nodeFailed", "nodeRecovered", "nodeFailed"]);
+    },
+  );
+
+  it.for(["kill", "hang"] as const)(
+    "healthy shards grant every lock at the first attempt after a %s of the shard that is checked",
+    async (fault, context) => {
+      const { client, last } = await lockOnCluster(context, "a");
+      await last[fault]();
+      for (let round = 0; round < 10; round++) {
+        await expect(
+          client.acquire(`{a}:${round}`, { waitMs: 0, nodeTimeoutMs: 200 }),
+        ).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
+        for (const tag of ["b", "c"]) await client.acquire(`{${tag}}:${round}`, { waitMs: 0 });
+      }
+    },
+  );
 });

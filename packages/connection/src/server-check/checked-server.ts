@@ -2,15 +2,16 @@ import type { Command } from "@redlatch/core";
 import {
   isAbstention,
   isForbidden,
-  isReplica,
   isUnsupported,
   markNeedsResend,
   type ServerCheck,
 } from "@redlatch/core/internal";
 import type { KnownMaster } from "../driver.ts";
+import { sleep } from "../runtime/timer.ts";
+import { GRACE_MS } from "../time-limits.ts";
 import { evictionError, quarantineError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
-import { type Eviction, type Reading, readServer } from "./reading.ts";
+import { type Eviction, type Reading, type Run, readServer } from "./reading.ts";
 import type { Contact, ServerHistory } from "./server-history.ts";
 
 /** How often a server that may evict is read while it gets new locks. */
@@ -31,9 +32,11 @@ export class CheckedServer implements Contact {
   readonly #history: ServerHistory;
   #answeredMs = -Infinity;
   #doubtedMs = Infinity;
-  /** When the server was last read, or a repeated reading was tried. Undefined before the first one. */
+  /** When the last reading was sent. */
+  #askedMs = -Infinity;
+  /** When the server has last answered or refused a reading. Undefined before the first time. */
   #readMs: number | undefined;
-  #lacksReading = false;
+  #isRefused = false;
   #eviction: Eviction | undefined;
   /** The reading in flight. */
   #reading: Promise<void> | undefined;
@@ -65,47 +68,57 @@ export class CheckedServer implements Contact {
   /** Notes that the server has answered a command. That counts only once a reading has said which server it is. */
   noteAnswer(key: string, sentMs: number): void {
     if (this.#readMs !== undefined) this.#answeredMs = Math.max(this.#answeredMs, sentMs);
-    else if (this.#servers.key !== undefined) this.#read(key);
+    else if (this.#servers.key !== undefined && this.#mayAsk(sentMs)) this.#read(key);
   }
 
   /** Sends an acquisition, or a command that inspects a lock. */
   send(command: Command, key: string, check: ServerCheck, nowMs: number): Promise<unknown> {
     if (check.report) return this.#inspect(command, key, check);
     const master = this.#master;
-    const reading = this.#isDue(check, nowMs) ? this.#read(key) : undefined;
+    if (this.#isDue(check, nowMs)) this.#read(key);
     const options = this.#chooseOptions(check, nowMs);
     if (!options) return master.send(command, key);
+    const expected = options.includes("expects") ? this.#history.run : undefined;
     return master.send([...command, ...options], key).catch(async (error) => {
       if (!isAbstention(error)) throw error;
-      await reading?.catch(() => this.#readAgain(key));
+      const shard = await this.#readAfterAbstention(key, expected);
       this.noteAnswer(key, nowMs);
-      const abstention = this.#findAbstention(check, performance.now());
+      const abstention = this.#findAbstention(check, shard ? shard.eviction : this.#eviction);
       throw abstention ?? markNeedsResend(new Error("the server was still being checked"));
     });
   }
 
   async #inspect(command: Command, key: string, check: ServerCheck): Promise<unknown> {
     const isInDoubt = this.#chooseRestartOptions(check, performance.now()).length > 0;
-    const reading = isInDoubt ? this.#read(key).catch(() => {}) : undefined;
+    const reading = isInDoubt ? this.#read(key) : undefined;
     const reply = await this.#master.send(command, key);
-    await reading;
-    const abstention = this.#findAbstention(check, performance.now());
+    if (reading) await waitBriefly(reading);
+    const abstention = this.#findAbstention(check, this.#eviction);
     if (abstention) check.report?.(abstention);
     return reply;
   }
 
   #isDue({ refusedRisk }: ServerCheck, nowMs: number): boolean {
+    if (this.#readMs === undefined) return this.#mayAsk(nowMs);
+    const repeats = this.#isRefused || (this.#eviction && refusedRisk !== undefined);
+    return Boolean(repeats) && nowMs - this.#readMs >= READ_EVERY_MS && this.#mayAsk(nowMs);
+  }
+
+  /** If the checked shard is down, the commands of the other shards must not each repeat its reading. */
+  #mayAsk(nowMs: number): boolean {
+    return !this.#servers.hasOtherShards || nowMs - this.#askedMs >= READ_EVERY_MS;
+  }
+
+  #isOutdated(nowMs: number): boolean {
     if (this.#readMs === undefined) return true;
-    const repeats = this.#lacksReading || (this.#eviction && refusedRisk !== undefined);
-    return Boolean(repeats) && nowMs - this.#readMs >= READ_EVERY_MS;
+    return this.#eviction !== undefined && nowMs - this.#readMs > OUTDATED_MS;
   }
 
   /** The options of the core's `lua/include/server-check.lua`. Undefined if the server may grant the lock. */
   #chooseOptions(check: ServerCheck, nowMs: number): string[] | undefined {
     const { refusedRisk } = check;
-    const isOutdated =
-      this.#readMs === undefined || (this.#eviction && nowMs - this.#readMs > OUTDATED_MS);
-    if (this.#pauseLeftMs(check, nowMs) > 0 || (!isOutdated && this.#isTooFull(check)))
+    const isOutdated = this.#isOutdated(nowMs);
+    if (this.#pauseLeftMs(check, nowMs) > 0 || (!isOutdated && isTooFull(this.#eviction, check)))
       return ["abstains", "1"];
     if (!isOutdated || this.#history.isUnreadable) return undefined;
     const risk = refusedRisk === undefined ? [] : ["risk", `${refusedRisk}`];
@@ -118,9 +131,9 @@ export class CheckedServer implements Contact {
     return this.#servers.chooseRestartOptions(this.#history, this, nowMs - pauseMs);
   }
 
-  #findAbstention(check: ServerCheck, nowMs: number): Error | undefined {
-    if (this.#eviction && this.#isTooFull(check)) return evictionError(this.#eviction);
-    const leftMs = this.#pauseLeftMs(check, nowMs);
+  #findAbstention(check: ServerCheck, eviction: Eviction | undefined): Error | undefined {
+    if (eviction && isTooFull(eviction, check)) return evictionError(eviction);
+    const leftMs = this.#pauseLeftMs(check, performance.now());
     return leftMs > 0 ? quarantineError(Math.ceil(leftMs)) : undefined;
   }
 
@@ -128,14 +141,10 @@ export class CheckedServer implements Contact {
     return this.#history.findChangeMs(wait, nowMs) + pauseMs - nowMs;
   }
 
-  #isTooFull({ refusedRisk = Infinity }: ServerCheck): boolean {
-    return this.#eviction !== undefined && this.#eviction.risk >= refusedRisk;
-  }
-
   /** Starts a reading, unless one is in flight. Rejects if the server cannot answer at the moment. */
   #read(key: string): Promise<void> {
     if (this.#reading) return this.#reading;
-    const reading = this.#readAndNote(this.#servers.key ?? key);
+    const reading = this.#readAndNote(key);
     const end = (): void => {
       this.#reading = undefined;
     };
@@ -144,37 +153,52 @@ export class CheckedServer implements Contact {
     return reading;
   }
 
-  async #readAndNote(key: string): Promise<void> {
+  async #readAndNote(lockKey: string): Promise<void> {
+    const key = this.#servers.key ?? lockKey;
     const sentMs = performance.now();
-    // It will probably fail again, and the next lock must not repeat it at once.
-    if (this.#lacksReading) this.#readMs = sentMs;
+    this.#askedMs = sentMs;
     const reading = await readServer(this.#master, key).catch(ignoreRefusal);
-    this.#noteReading(key, reading);
+    this.#readMs = performance.now();
+    this.#isRefused = !reading;
+    this.#eviction = reading?.eviction;
+    this.#servers.noteReading(this.#history, this, key, reading ?? {});
     this.noteAnswer(key, sentMs);
   }
 
   /**
-   * Repeats a reading that has failed although the lock's script ran. If it fails again while the lock's server answers,
-   * it goes to another shard behind the same connection. That must not stop the locks of the healthy ones.
+   * Reads what is still missing to explain why a script has abstained. Behind a proxy or a Cluster client, the lock may
+   * be on another shard than the readings. It then goes on, even if the checked shard is down.
+   *
+   * @param expected - The run that the script has not found.
+   * @returns The reading of the lock's server, if that is another shard.
    */
-  async #readAgain(key: string): Promise<void> {
-    try {
-      await this.#read(key);
-    } catch (error) {
-      if (isReplica(error)) throw error;
-      await this.#master.send(["PTTL", key], key);
-      this.#noteReading(key, undefined);
+  async #readAfterAbstention(key: string, expected: Run | undefined): Promise<Reading | undefined> {
+    // A reading in flight may be stuck on an old connection. This one would reach the server that has just answered.
+    const reading = this.#isOutdated(performance.now()) ? this.#readAndNote(key) : undefined;
+    const run = reading ? this.#history.run : expected;
+    const isUnchanged = (): boolean => run !== undefined && run.id === this.#history.run?.id;
+    const hasOtherRoute = this.#master.address === undefined && key !== this.#servers.key;
+    if (hasOtherRoute && isUnchanged()) {
+      const [shard] = await Promise.all([
+        readServer(this.#master, key).catch(ignoreRefusal),
+        reading && waitBriefly(reading),
+      ]);
+      if (shard?.run && isUnchanged() && this.#history.isOtherShard(shard.run)) {
+        this.#servers.addOtherShard(shard.run);
+        return shard;
+      }
     }
-  }
-
-  /** @param reading - Undefined if the server gives none. */
-  #noteReading(key: string, reading: Reading | undefined): void {
-    this.#readMs = performance.now();
-    this.#lacksReading = !reading;
-    this.#eviction = reading?.eviction;
-    this.#servers.noteReading(this.#history, this, key, reading ?? {});
+    await reading;
+    return undefined;
   }
 }
+
+const isTooFull = (eviction: Eviction | undefined, { refusedRisk }: ServerCheck): boolean =>
+  eviction !== undefined && eviction.risk >= (refusedRisk ?? Infinity);
+
+/** Waits for a reading that may have gone to a shard that is down. */
+const waitBriefly = (reading: Promise<void>): Promise<void> =>
+  Promise.race([reading.catch(() => {}), sleep(GRACE_MS)]);
 
 /** Locks go on if an ACL or the server refuses the reading itself. After any other error, the server stays in doubt. */
 function ignoreRefusal(error: unknown): undefined {

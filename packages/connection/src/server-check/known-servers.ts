@@ -2,14 +2,29 @@ import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
 
+/** More than a Cluster has masters. The runs that are dropped have ended, or cost another reading. */
+const MAX_OTHER_SHARDS = 1_000;
+
 /** The servers of one node. Only a Cluster has several, by their addresses. They outlive the node's connections. */
 export class KnownServers {
   readonly #histories = new Map<string | undefined, ServerHistory>();
   #key: string | undefined;
+  /** The IDs of the runs to which a proxy or a Cluster client sends other keys than that of the readings. */
+  #otherShards: readonly string[] = [];
 
   /** The key of the first reading that has named a run. Later ones use it, because a proxy chooses its server by it. */
   get key(): string | undefined {
     return this.#key;
+  }
+
+  get hasOtherShards(): boolean {
+    return this.#otherShards.length > 0;
+  }
+
+  /** From now on, a doubt about the checked server does not concern the locks of this run. */
+  addOtherShard({ id }: Run): void {
+    if (this.#otherShards.includes(id)) return;
+    this.#otherShards = [...this.#otherShards, id].slice(-MAX_OTHER_SHARDS);
   }
 
   /** Adds a connection to the history of its address, and returns that. */
@@ -27,7 +42,9 @@ export class KnownServers {
    */
   chooseRestartOptions(history: ServerHistory, contact: Contact, sinceMs: number): string[] {
     if (history.mayHaveChanged(contact, sinceMs)) {
-      return history.run ? ["expects", `run_id:${history.run.id}`] : ["abstains", "1"];
+      if (!history.run) return ["abstains", "1"];
+      const ids = [history.run.id, ...this.#otherShards];
+      return ["expects", ids.map((id) => `run_id:${id}`).join(" ")];
     }
     const mayBeSuccessor = this.#listOthers(history).some(
       ({ run, endedMs }) => run && endedMs > sinceMs,

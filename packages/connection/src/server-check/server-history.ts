@@ -81,6 +81,14 @@ export class ServerHistory {
     return this.#listEarlier(contact, now).some(({ endedMs }) => endedMs > sinceMs);
   }
 
+  /** Whether a server behind the same connection runs beside the known one, and has not just taken its place. */
+  isOtherShard({ id, formerMasterId, latestStartMs }: Run): boolean {
+    const isPromoted = formerMasterId !== undefined && formerMasterId === this.run?.replicationId;
+    const mayBeRestart =
+      latestStartMs > Math.max(this.answeredMs, performance.now() - MAX_PAUSE_MS);
+    return id !== this.run?.id && !isPromoted && !mayBeRestart;
+  }
+
   /** Notes whether a reading has said anything about the server. */
   noteReadability(isReadable: boolean): void {
     this.#wasReadable = isReadable;

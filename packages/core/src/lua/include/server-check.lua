@@ -3,7 +3,7 @@
 -- without another round trip.
 --
 --   abstains   the node abstains in any case
---   expects    the node abstains unless the section `server` or `replication` of INFO contains this text
+--   expects    the node abstains unless this list has its `run_id` or `second_repl_offset`, in the form of INFO
 --   risk       the node abstains if at least this much is at risk of eviction (eviction.lua)
 --- @include eviction
 
@@ -11,11 +11,12 @@
 local function checkServer(options)
   local abstains = options.abstains or (options.risk and readEvictionRisk() >= tonumber(options.risk))
   if options.expects and not abstains then
-    local function hasText(section)
+    local function isExpected(section, name)
       local info = redis.pcall('INFO', section)
-      return type(info) == 'string' and info:find(options.expects, 1, true)
+      local value = type(info) == 'string' and readInfoField(info, '\n' .. name, '\r')
+      return value and options.expects:find(name .. value, 1, true)
     end
-    abstains = not hasText('server') and not hasText('replication')
+    abstains = not isExpected('server', 'run_id:') and not isExpected('replication', 'second_repl_offset:')
   end
   return abstains and redis.error_reply('ABSTAINS from new locks')
 end

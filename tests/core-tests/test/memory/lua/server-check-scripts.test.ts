@@ -91,7 +91,13 @@ describe.each([
   });
 });
 
-it("a node also finds the expected text in the section on replication", () => {
+it("a node finds its run anywhere in the list", () => {
+  setInfo({ server: { run_id: "b" } });
+  const options = ["expects", "run_id:a run_id:b run_id:c"];
+  expect(node.run(scripts.MUTEX_ACQUIRE, ["lock"], "mine", 1_000, ...options)).toBe(1);
+});
+
+it("a node also finds the expected field in the section on replication", () => {
   setInfo({ server: {}, replication: { second_repl_offset: -1 } });
   const options = ["expects", "second_repl_offset:-1"];
   expect(node.run(scripts.MUTEX_ACQUIRE, ["lock"], "mine", 1_000, ...options)).toBe(1);

@@ -5,6 +5,7 @@ import { nodeRedisNode } from "@redlatch/redis";
 import {
   follow,
   pollUntil,
+  type RealServer,
   startSentinel,
   startServers,
   startTwemproxy,
@@ -23,6 +24,7 @@ import {
   expectPause,
   fillMemory,
   lockOver,
+  readInfo,
   startServer,
   stopAfter,
   useLock,
@@ -188,6 +190,29 @@ describe.concurrent("twemproxy", () => {
     }
     const sizes = await Promise.all(servers.map((server) => server.command("DBSIZE")));
     context.expect(sizes.filter((size) => size !== 0).length).toBeGreaterThan(1);
+  });
+
+  it("behind twemproxy, other servers grant locks while the checked one is down, and that pauses when it is back", async (context) => {
+    const { servers, link, redlock } = await startProxied(context, 2);
+    // A server that has only just started could be the successor of the checked one.
+    for (const server of servers) {
+      const isOldEnough = async () => Number(await readInfo(server, "uptime_in_seconds")) > 3;
+      await pollUntil("the server is old enough", isOldEnough);
+    }
+    const owners = new Map<string, RealServer>();
+    for (const name of NAMES) {
+      await redlock.using(name, async () => {
+        const isOnFirst = await servers[0]!.command("EXISTS", `lock:${name}`);
+        owners.set(name, servers[isOnFirst ? 0 : 1]!);
+      });
+    }
+    const checked = owners.get(NAMES[0]!)!;
+    const elsewhere = NAMES.find((name) => owners.get(name) !== checked)!;
+    await checked.kill();
+    link.cut();
+    context.expect(await ask(redlock, elsewhere)).toBe("granted");
+    await checked.restart();
+    context.expect(await ask(redlock, NAMES[0]!)).toBe("quarantined");
   });
 
   it("behind twemproxy, a node pauses if its connection breaks at a restart", async (context) => {
