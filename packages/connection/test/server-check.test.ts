@@ -38,6 +38,14 @@ function startRun(id: string, { ageMs = 0, formerMaster = "", hasBacklog = true 
   return new FakeServer({ EVAL: readInfo, EVALSHA: acquire });
 }
 
+type RunOptions = Parameters<typeof startRun>[1];
+
+/** A proxy that sends each key to the shard of that name. */
+function routeByKey(shards: Record<string, FakeServer>) {
+  const route = (command: Command) => shards[command[3]!]!.send(command);
+  return new FakeServer({ EVAL: route, EVALSHA: route });
+}
+
 async function connectTo(server: FakeServer, options: Partial<UserClient> = {}) {
   const supervised = await superviseConnected({ ...options, server } as Partial<UserClient>);
   const { supervisor, client, connections } = supervised;
@@ -220,15 +228,14 @@ describe.each([
   { state: "refuses connections", fail: () => new Error("ERR Connection refused") },
   { state: "hangs", fail: never },
 ])("behind one connection, while the checked shard $state", ({ fail }) => {
-  /** Each key is on the shard of its name. The readings go to `a`, which fails before a reconnection. */
-  async function loseCheckedShard(other = () => startRun("b", { ageMs: HOUR_MS })) {
-    const shards: Record<string, FakeServer> = { a: startRun("a") };
-    const route = (command: Command) => shards[command[3]!]!.send(command);
-    const connected = await connectTo(new FakeServer({ EVAL: route, EVALSHA: route }));
+  /** The readings go to `a`, which fails before a reconnection. */
+  async function loseCheckedShard(otherRun: RunOptions = { ageMs: HOUR_MS }, hasBacklog = true) {
+    const shards: Record<string, FakeServer> = { a: startRun("a", { hasBacklog }) };
+    const connected = await connectTo(routeByKey(shards));
     await connected.lock("a");
     await pass(500);
     shards["a"] = new FakeServer({ EVAL: fail, EVALSHA: fail });
-    shards["b"] = other();
+    shards["b"] = startRun("b", otherRun);
     connected.lose();
     await connected.reconnect();
     /** Sends a command for `b`. Resolves with its outcome after the time that the checked shard gets to answer. */
@@ -291,8 +298,13 @@ describe.each([
   it.each([
     { successor: "may have restarted", run: { ageMs: 0 } },
     { successor: "was its replica", run: { ageMs: HOUR_MS, formerMaster: "a" } },
-  ])("a server that $successor does not count as another shard", async ({ run }) => {
-    const { sendAndWait } = await loseCheckedShard(() => startRun("b", run));
+    {
+      successor: "may have become its replica after the reading",
+      run: { ageMs: HOUR_MS, formerMaster: "unknown" },
+      hasBacklog: false,
+    },
+  ])("a server that $successor does not count as another shard", async ({ run, hasBacklog }) => {
+    const { sendAndWait } = await loseCheckedShard(run, hasBacklog);
     for (let count = 0; count < 2; count++) {
       const outcome = await sendAndWait({});
       expect(outcome).not.toBe(1);
@@ -302,9 +314,7 @@ describe.each([
 });
 
 it("the locks of another shard are sent again only after the first reconnection", async () => {
-  const shards: Record<string, FakeServer> = { a: startRun("a"), b: startRun("b") };
-  const route = (command: Command) => shards[command[3]!]!.send(command);
-  const proxy = new FakeServer({ EVAL: route, EVALSHA: route });
+  const proxy = routeByKey({ a: startRun("a"), b: startRun("b") });
   const { lock, attempt, lose, reconnect } = await connectTo(proxy);
   await lock("a");
   await pass(5_000);
@@ -314,6 +324,21 @@ it("the locks of another shard are sent again only after the first reconnection"
   lose();
   await reconnect();
   expect(await attempt("b")).toBe(1);
+});
+
+it("a slow first reading does not make its shard look like a failover", async () => {
+  const shards = { a: startRun("a", { ageMs: HOUR_MS }), b: startRun("b", { ageMs: HOUR_MS }) };
+  const { attempt, lock, lose, reconnect } = await connectTo(routeByKey(shards));
+  await pass(5_000);
+  lose();
+  await reconnect();
+  const resume = shards.a.hang();
+  await attempt("a");
+  await pass(2 * GRACE_MS);
+  expect(await lock("b")).toBe(0);
+  resume();
+  await pass();
+  expect([await lock("a"), await lock("b")]).toEqual([0, 0]);
 });
 
 /** A Cluster in which each key has the master that `place` has given it. */

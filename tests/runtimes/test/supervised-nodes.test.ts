@@ -147,7 +147,7 @@ describe("Valkey GLIDE with a cluster", () => {
     conformanceCases,
   );
 
-  /** The slot of the tag `a` is on the last shard, that of `b` on the first, and that of `c` on the second. */
+  /** The tag `b` leads to the first shard, `c` to the second, and `a` to the last. */
   async function lockOnCluster({ onTestFinished }: TestContext, firstTag: string) {
     const pool = await startCluster(3);
     onTestFinished(() => pool.stop());
@@ -180,7 +180,7 @@ describe("Valkey GLIDE with a cluster", () => {
   );
 
   it.for(["kill", "hang"] as const)(
-    "healthy shards grant every lock at the first attempt after a %s of the shard that is checked",
+    "healthy shards grant every lock at the first attempt while the checked shard is down (%s)",
     async (fault, context) => {
       const { client, last } = await lockOnCluster(context, "a");
       await last[fault]();

@@ -34,11 +34,11 @@ export class CheckedServer implements Contact {
   #doubtedMs = Infinity;
   /** When the last reading was sent. */
   #askedMs = -Infinity;
-  /** When the server has last answered or refused a reading. Undefined before the first time. */
+  /** When the server last answered or refused a reading. Undefined before the first time. */
   #readMs: number | undefined;
   #isRefused = false;
   #eviction: Eviction | undefined;
-  /** The reading in flight. */
+  /** The latest reading, while it is in flight. */
   #reading: Promise<void> | undefined;
 
   constructor(servers: KnownServers, master: KnownMaster) {
@@ -78,12 +78,12 @@ export class CheckedServer implements Contact {
     if (this.#isDue(check, nowMs)) this.#read(key);
     const options = this.#chooseOptions(check, nowMs);
     if (!options) return master.send(command, key);
-    const expected = options.includes("expects") ? this.#history.run : undefined;
+    // Until the first reading, the options tell the script which run to expect.
+    const comparedRun = this.#readMs === undefined ? this.#history.run : undefined;
     return master.send([...command, ...options], key).catch(async (error) => {
       if (!isAbstention(error)) throw error;
-      const shard = await this.#readAfterAbstention(key, expected);
+      const abstention = await this.#explainAbstention(key, check, comparedRun);
       this.noteAnswer(key, nowMs);
-      const abstention = this.#findAbstention(check, shard ? shard.eviction : this.#eviction);
       throw abstention ?? markNeedsResend(new Error("the server was still being checked"));
     });
   }
@@ -92,7 +92,7 @@ export class CheckedServer implements Contact {
     const isInDoubt = this.#chooseRestartOptions(check, performance.now()).length > 0;
     const reading = isInDoubt ? this.#read(key) : undefined;
     const reply = await this.#master.send(command, key);
-    if (reading) await waitBriefly(reading);
+    if (reading) await this.#waitBriefly(reading);
     const abstention = this.#findAbstention(check, this.#eviction);
     if (abstention) check.report?.(abstention);
     return reply;
@@ -141,23 +141,24 @@ export class CheckedServer implements Contact {
     return this.#history.findChangeMs(wait, nowMs) + pauseMs - nowMs;
   }
 
-  /** Starts a reading, unless one is in flight. Rejects if the server cannot answer at the moment. */
-  #read(key: string): Promise<void> {
-    if (this.#reading) return this.#reading;
-    const reading = this.#readAndNote(key);
+  /** Starts a reading, unless one is in flight that is younger than `maxAgeMs`. Rejects if the server cannot answer. */
+  #read(key: string, maxAgeMs = Infinity): Promise<void> {
+    if (this.#reading && performance.now() - this.#askedMs < maxAgeMs) return this.#reading;
+    const reading = this.#readAndNote(this.#servers.key ?? key);
     const end = (): void => {
-      this.#reading = undefined;
+      if (this.#reading === reading) this.#reading = undefined;
     };
     reading.then(end, end);
     this.#reading = reading;
     return reading;
   }
 
-  async #readAndNote(lockKey: string): Promise<void> {
-    const key = this.#servers.key ?? lockKey;
+  async #readAndNote(key: string): Promise<void> {
     const sentMs = performance.now();
     this.#askedMs = sentMs;
     const reading = await readServer(this.#master, key).catch(ignoreRefusal);
+    // A faster reading may have chosen another shard as the checked one.
+    if (this.#mayLeadToOtherShard(key)) return;
     this.#readMs = performance.now();
     this.#isRefused = !reading;
     this.#eviction = reading?.eviction;
@@ -165,40 +166,57 @@ export class CheckedServer implements Contact {
     this.noteAnswer(key, sentMs);
   }
 
+  /** Waits for a reading until it is overdue, because it may have gone to a shard that is down. */
+  #waitBriefly(reading: Promise<void>): Promise<void> {
+    const leftMs = Math.max(0, this.#askedMs + GRACE_MS - performance.now());
+    return Promise.race([reading.catch(() => {}), sleep(leftMs)]);
+  }
+
   /**
-   * Reads what is still missing to explain why a script has abstained. Behind a proxy or a Cluster client, the lock may
-   * be on another shard than the readings. It then goes on, even if the checked shard is down.
+   * Finds out why a script has abstained. Undefined if its doubt was unfounded.
    *
-   * @param expected - The run that the script has not found.
-   * @returns The reading of the lock's server, if that is another shard.
+   * @param comparedRun - The run that the script had to find, if any.
    */
-  async #readAfterAbstention(key: string, expected: Run | undefined): Promise<Reading | undefined> {
-    // A reading in flight may be stuck on an old connection. This one would reach the server that has just answered.
-    const reading = this.#isOutdated(performance.now()) ? this.#readAndNote(key) : undefined;
-    const run = reading ? this.#history.run : expected;
-    const isUnchanged = (): boolean => run !== undefined && run.id === this.#history.run?.id;
-    const hasOtherRoute = this.#master.address === undefined && key !== this.#servers.key;
-    if (hasOtherRoute && isUnchanged()) {
-      const [shard] = await Promise.all([
-        readServer(this.#master, key).catch(ignoreRefusal),
-        reading && waitBriefly(reading),
-      ]);
-      if (shard?.run && isUnchanged() && this.#history.isOtherShard(shard.run)) {
-        this.#servers.addOtherShard(shard.run);
-        return shard;
-      }
+  async #explainAbstention(
+    key: string,
+    check: ServerCheck,
+    comparedRun: Run | undefined,
+  ): Promise<Error | undefined> {
+    let reading: Promise<void> | undefined;
+    if (this.#isOutdated(performance.now())) {
+      // The lock's server has just answered. An earlier reading may be stuck, or may have failed before that.
+      reading = this.#read(key, GRACE_MS).catch(() => this.#read(key, GRACE_MS));
+      await this.#waitBriefly(reading);
     }
+    if (!this.#isOutdated(performance.now())) {
+      const abstention = this.#findAbstention(check, this.#eviction);
+      const hasFoundOtherRun = comparedRun && comparedRun.id === this.#history.run?.id;
+      if (abstention || !hasFoundOtherRun) return abstention;
+    }
+    const shard = await this.#readOtherShard(key);
+    if (shard) return this.#findAbstention(check, shard.eviction);
     await reading;
-    return undefined;
+    return this.#findAbstention(check, this.#eviction);
+  }
+
+  /** Reads the server of a lock, and remembers it if it is not the checked one. Otherwise returns undefined. */
+  async #readOtherShard(key: string): Promise<Reading | undefined> {
+    if (!this.#mayLeadToOtherShard(key)) return undefined;
+    const shard = await readServer(this.#master, key).catch(ignoreRefusal);
+    if (!shard?.run || !this.#history.isOtherShard(shard.run)) return undefined;
+    this.#servers.addOtherShard(shard.run);
+    return shard;
+  }
+
+  /** Whether a proxy or a Cluster client could send this key to another server than the readings. */
+  #mayLeadToOtherShard(key: string): boolean {
+    const checkedKey = this.#servers.key;
+    return this.#master.address === undefined && checkedKey !== undefined && key !== checkedKey;
   }
 }
 
 const isTooFull = (eviction: Eviction | undefined, { refusedRisk }: ServerCheck): boolean =>
   eviction !== undefined && eviction.risk >= (refusedRisk ?? Infinity);
-
-/** Waits for a reading that may have gone to a shard that is down. */
-const waitBriefly = (reading: Promise<void>): Promise<void> =>
-  Promise.race([reading.catch(() => {}), sleep(GRACE_MS)]);
 
 /** Locks go on if an ACL or the server refuses the reading itself. After any other error, the server stays in doubt. */
 function ignoreRefusal(error: unknown): undefined {

@@ -2,14 +2,14 @@ import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
 
-/** More than a Cluster has masters. The runs that are dropped have ended, or cost another reading. */
+/** Each restart of a shard adds a run, so the oldest ones are dropped. No Cluster has this many masters. */
 const MAX_OTHER_SHARDS = 1_000;
 
 /** The servers of one node. Only a Cluster has several, by their addresses. They outlive the node's connections. */
 export class KnownServers {
   readonly #histories = new Map<string | undefined, ServerHistory>();
   #key: string | undefined;
-  /** The IDs of the runs to which a proxy or a Cluster client sends other keys than that of the readings. */
+  /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
 
   /** The key of the first reading that has named a run. Later ones use it, because a proxy chooses its server by it. */

@@ -83,10 +83,14 @@ export class ServerHistory {
 
   /** Whether a server behind the same connection runs beside the known one, and has not just taken its place. */
   isOtherShard({ id, formerMasterId, latestStartMs }: Run): boolean {
-    const isPromoted = formerMasterId !== undefined && formerMasterId === this.run?.replicationId;
+    const known = this.run;
+    // Without a backlog, the known run may have got another replication ID since its reading.
+    const mayBeSuccessor =
+      formerMasterId !== undefined &&
+      (!known?.hasBacklog || formerMasterId === known.replicationId);
     const mayBeRestart =
       latestStartMs > Math.max(this.answeredMs, performance.now() - MAX_PAUSE_MS);
-    return id !== this.run?.id && !isPromoted && !mayBeRestart;
+    return id !== known?.id && !mayBeSuccessor && !mayBeRestart;
   }
 
   /** Notes whether a reading has said anything about the server. */

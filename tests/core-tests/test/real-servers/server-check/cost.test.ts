@@ -10,6 +10,7 @@ import {
   connect,
   connectClient,
   fillMemory,
+  readAnswer,
   startServer,
   stopAfter,
   useLock,
@@ -93,6 +94,21 @@ describe.concurrent("readings", () => {
       context.expect(countReadings(await monitor.take())).toBe(1);
       proxy.cut();
     }
+  });
+
+  it("a batch of locks that a server refuses shares its readings", async (context) => {
+    const server = await startServer(context);
+    await fillMemory(server, "volatile-ttl");
+    const monitor = await startMonitor(context, server);
+    const redlock = connect(context, server);
+    // The script has to be loaded, and its last reading outdated.
+    context.expect(await ask(redlock, "first")).toBe("full");
+    await sleep(2_500);
+    await monitor.take();
+    const calls = Array.from({ length: 200 }, (_, index) => redlock.tryAcquire(`${index}`));
+    context.expect(new Set(await Promise.all(calls.map(readAnswer)))).toEqual(new Set(["full"]));
+    // On a slow machine, the first reading can count as overdue.
+    context.expect(countReadings(await monitor.take())).toBeLessThan(5);
   });
 
   it("with restartGuard: false and allowEviction, the server is never read", async (context) => {
