@@ -149,7 +149,7 @@ describe("Valkey GLIDE with a cluster", () => {
 
   /** The tag `b` leads to the first shard, `c` to the second, and `a` to the last. */
   async function lockOnCluster({ onTestFinished }: TestContext, firstTag: string) {
-    const pool = await startCluster(3);
+    const pool = await startCluster(3, { args: ["--cluster-require-full-coverage", "no"] });
     onTestFinished(() => pool.stop());
     const [first, , last] = pool.servers as [RealServer, RealServer, RealServer];
     const remote = startRemote(thisNode, "glide-cluster");

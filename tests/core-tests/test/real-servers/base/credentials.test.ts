@@ -135,7 +135,8 @@ describe.each(Object.entries(DRIVERS))("credentials over %s", (_, connect) => {
       await server.kill();
       const first = await refusal(redlock);
       await server.restart();
-      return [first, await redlock.acquire("a").then((lease) => lease.release())];
+      const lease = await redlock.acquire("a", { ttlMs: 2_000, waitMs: 30_000 });
+      return [first, await lease.release()];
     });
     expect(text).toContain("QUORUM_UNREACHABLE");
     expect(text).not.toMatch(SECRETS);

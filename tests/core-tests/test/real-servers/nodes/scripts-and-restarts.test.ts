@@ -63,7 +63,7 @@ for (const harness of allAdapters(10_000)) {
         },
         { timeoutMs: 30_000 },
       );
-      const lease = await redlock.acquire("a");
+      const lease = await redlock.acquire("a", { waitMs: 30_000 });
       await lease.extend();
       expect(await lease.release()).toBe("released");
       await bed.expectNothingLeft();

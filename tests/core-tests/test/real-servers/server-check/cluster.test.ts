@@ -143,6 +143,8 @@ describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
     await untilReplaced(masters[0], [...masters, replica]);
     const redlock = await open(context, masters);
     context.expect(await ask(redlock, "{a}1")).toBe("granted");
+    // While a command is unanswered, this master could look like the one that was replaced.
+    await redlock.inspect("{a}1");
     context.expect(await ask(redlock, "{b}1")).toBe("granted");
   });
 

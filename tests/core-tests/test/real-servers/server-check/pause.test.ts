@@ -96,7 +96,7 @@ describe.concurrent("the pause", () => {
     await master.command("SET", "lock:a", "another leader", "PX", "60000");
     const redlock = connect(context, { url: `redis://127.0.0.1:${address.port}` });
     // The replica is older than the candidate's first attempt, and no later one comes before the failover.
-    await sleep(2_500);
+    await sleep(4_000);
     const leaseMs = 6_000;
     const election = new Election(redlock, "a", {
       leaseMs,
