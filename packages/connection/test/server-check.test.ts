@@ -18,10 +18,14 @@ const isReading = ([, script]: Command) => script === NODES_READ_SERVER.lua;
 const countReadings = ({ commands }: FakeServer) => commands.filter(isReading).length;
 
 /** A server that answers readings, and follows the options of an acquisition. */
-function startRun(id: string, { ageMs = 0, formerMaster = "", hasBacklog = true } = {}) {
+function startRun(
+  id: string,
+  { ageMs = 0, formerMaster = "", hasBacklog = true, mode = "standalone" } = {},
+) {
   const startMs = performance.now() - ageMs;
   const readInfo = () =>
     [
+      `redis_mode:${mode}`,
       `run_id:${id}`,
       `uptime_in_seconds:${Math.floor((performance.now() - startMs) / 1_000)}`,
       `master_replid:${id}`,
@@ -225,9 +229,13 @@ it.each(["NOPERM No permissions to access a key", "ERR EVAL is disabled"])(
 );
 
 describe.each([
-  { state: "refuses connections", fail: () => new Error("ERR Connection refused") },
-  { state: "hangs", fail: never },
-])("behind one connection, while the checked shard $state", ({ fail }) => {
+  {
+    state: "refuses connections",
+    mode: "standalone",
+    fail: () => new Error("ERR Connection refused"),
+  },
+  { state: "hangs in a Cluster", mode: "cluster", fail: never },
+])("behind one connection, while the checked shard $state", ({ mode, fail }) => {
   /** The readings go to `a`, which fails before a reconnection. */
   async function loseCheckedShard(otherRun: RunOptions = { ageMs: HOUR_MS }, hasBacklog = true) {
     const shards: Record<string, FakeServer> = { a: startRun("a", { hasBacklog }) };
@@ -235,7 +243,7 @@ describe.each([
     await connected.lock("a");
     await pass(500);
     shards["a"] = new FakeServer({ EVAL: fail, EVALSHA: fail });
-    shards["b"] = startRun("b", otherRun);
+    shards["b"] = startRun("b", { mode, ...otherRun });
     connected.lose();
     await connected.reconnect();
     /** Sends a command for `b`. Resolves with its outcome after the time that the checked shard gets to answer. */
@@ -324,6 +332,47 @@ it("the locks of another shard are sent again only after the first reconnection"
   lose();
   await reconnect();
   expect(await attempt("b")).toBe(1);
+});
+
+it("a pool pauses after a switch to an unrelated server, although the connection of its reading is slow", async () => {
+  const old = startRun("old");
+  const routes = { a: old, b: old };
+  const { lock, attempt, lose, reconnect } = await connectTo(routeByKey(routes));
+  await lock("a");
+  routes.a = startRun("new", { ageMs: HOUR_MS });
+  routes.b = startRun("new", { ageMs: HOUR_MS });
+  const resume = routes.a.hang();
+  lose();
+  await reconnect();
+  for (let count = 0; count < 3; count++) {
+    expect(await attempt("b")).not.toBe(1);
+    await pass(1_000);
+  }
+  resume();
+  await pass();
+  expect(await lock("b")).toBe(7_000);
+});
+
+it("a server that was another shard gets no exemption once it has been the checked one", async () => {
+  const [first, second] = [startRun("1", { ageMs: HOUR_MS }), startRun("2", { ageMs: HOUR_MS })];
+  const routes = { a: first, b: second };
+  const { lock, lose, reconnect } = await connectTo(routeByKey(routes));
+  const switchTo = async (server: FakeServer) => {
+    routes.a = server;
+    lose();
+    await reconnect();
+  };
+  await lock("a");
+  await switchTo(first);
+  await lock("b");
+  for (const server of [second, first]) {
+    await switchTo(server);
+    await lock("a");
+    await pass(PAUSE_MS);
+  }
+  await lock("a");
+  await switchTo(second);
+  expect(await lock("a")).toBe(PAUSE_MS);
 });
 
 it("a slow first reading does not make its shard look like a failover", async () => {

@@ -190,20 +190,27 @@ export class CheckedServer implements Contact {
     }
     if (!this.#isOutdated(performance.now())) {
       const abstention = this.#findAbstention(check, this.#eviction);
-      const hasFoundOtherRun = comparedRun && comparedRun.id === this.#history.run?.id;
-      if (abstention || !hasFoundOtherRun) return abstention;
+      // If the script has missed a run that is still there, it ran on another shard.
+      const isRunUnchanged = comparedRun && comparedRun.id === this.#history.run?.id;
+      if (abstention || !isRunUnchanged) return abstention;
     }
-    const shard = await this.#readOtherShard(key);
+    const shard = await this.#readOtherShard(key, reading);
     if (shard) return this.#findAbstention(check, shard.eviction);
     await reading;
     return this.#findAbstention(check, this.#eviction);
   }
 
-  /** Reads the server of a lock, and remembers it if it is not the checked one. Otherwise returns undefined. */
-  async #readOtherShard(key: string): Promise<Reading | undefined> {
+  /** Reads the server of a lock, and remembers it. Returns undefined if it may be the checked one or its successor. */
+  async #readOtherShard(
+    key: string,
+    checkedReading: Promise<void> | undefined,
+  ): Promise<Reading | undefined> {
     if (!this.#mayLeadToOtherShard(key)) return undefined;
     const shard = await readServer(this.#master, key).catch(ignoreRefusal);
-    if (!shard?.run || !this.#history.isOtherShard(shard.run)) return undefined;
+    if (!shard?.run) return undefined;
+    // Outside a Cluster, a late reading may be on its way to this same server, over a slow connection of a pool.
+    if (!shard.run.isInCluster) await checkedReading?.catch(() => {});
+    if (!this.#history.isOtherShard(shard.run)) return undefined;
     this.#servers.addOtherShard(shard.run);
     return shard;
   }

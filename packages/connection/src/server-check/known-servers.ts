@@ -12,7 +12,7 @@ export class KnownServers {
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
 
-  /** The key of the first reading that has named a run. Later ones use it, because a proxy chooses its server by it. */
+  /** The key of the first reading that has named a run. A proxy chooses the checked server by it. */
   get key(): string | undefined {
     return this.#key;
   }
@@ -58,6 +58,7 @@ export class KnownServers {
     history.noteReadability(Boolean(run ?? eviction));
     if (!run) return;
     this.#key ??= key;
+    this.#otherShards = this.#otherShards.filter((id) => id !== run.id);
     const isNewMaster = run.replicationId !== history.run?.replicationId;
     history.noteRun(run, contact);
     if (isNewMaster && run.formerMasterId) this.#followFailover(history, run);

@@ -4,6 +4,7 @@ import type { KnownMaster } from "../driver.ts";
 /** One run of a server, from its start to its end. */
 export interface Run {
   readonly id: string;
+  readonly isInCluster: boolean;
   /** The server has started between these times, by `performance.now()`. */
   readonly earliestStartMs: number;
   readonly latestStartMs: number;
@@ -50,6 +51,8 @@ function parseRun(info: string, sentMs: number): Run | undefined {
   if (!id || Number.isNaN(uptimeMs)) return undefined;
   return {
     id,
+    // Valkey has renamed the field.
+    isInCluster: readField(info, "(?:redis|server)_mode") === "cluster",
     // The uptime counts the changes of the clock's second, so it can be wrong by a second either way.
     earliestStartMs: sentMs - uptimeMs - 1_000,
     latestStartMs: performance.now() - Math.max(0, uptimeMs - 1_000),
