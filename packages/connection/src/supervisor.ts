@@ -1,4 +1,5 @@
-import type { Command, SendOptions } from "@redlatch/core";
+import type { Command, RedisNode, SendOptions } from "@redlatch/core";
+import type { ReplacementListener } from "@redlatch/core/internal";
 import type { UserClient } from "./driver.ts";
 import { type CloseOptions, LockConnection } from "./replacement/lock-connection.ts";
 import type { Replication } from "./replicas/replication.ts";
@@ -6,6 +7,7 @@ import { requireReplicas } from "./replicas/require-replicas.ts";
 import { isWorkerd, perRequest } from "./runtime/per-request.ts";
 import { Sender } from "./sender.ts";
 import { KnownServers } from "./server-check/known-servers.ts";
+import { Reconnector } from "./server-check/reconnector.ts";
 import { ServerChecks } from "./server-check/server-checks.ts";
 import { Subscriber } from "./subscriber.ts";
 
@@ -14,7 +16,9 @@ export class Supervisor {
   readonly #client: UserClient;
   readonly #sender: () => Sender;
   readonly #subscriber: () => Subscriber;
+  readonly #servers: KnownServers;
   readonly #isWorkerd = isWorkerd();
+  #reconnector: Reconnector | undefined;
   #hasSent = false;
 
   /** @param servers - Pass it if other supervisors serve the same node, before or beside this one. */
@@ -25,13 +29,18 @@ export class Supervisor {
   ) {
     const client = replication ? requireReplicas(userClient, replication) : userClient;
     this.#client = client;
+    this.#servers = servers;
     this.#sender = perRequest(() => {
       // In workerd each request has a new connection, and knows nothing of earlier ones.
       const checks = this.#isWorkerd ? undefined : new ServerChecks(client, servers);
-      const connection = new LockConnection(client, (adopted, previous) => {
-        checks?.add(adopted);
-        if (previous) this.#subscriber().reopen();
+      const connection = new LockConnection(client, {
+        onAdoption: (adopted, previous) => {
+          checks?.add(adopted);
+          if (previous) this.#subscriber().reopen();
+        },
+        onClose: () => this.#reconnector?.start(),
       });
+      this.#reconnector = checks && new Reconnector(client, connection, checks, servers);
       return new Sender(client, connection, checks);
     });
     this.#subscriber = perRequest(() => new Subscriber(client));
@@ -62,6 +71,16 @@ export class Supervisor {
     return this.#subscriber().subscribe(channel, listener);
   }
 
+  /** The `watchServer` of its nodes. Undefined where servers are not checked. */
+  get watchServer(): RedisNode["watchServer"] {
+    return this.#isWorkerd ? undefined : (listener) => this.#watchServer(listener);
+  }
+
+  /** Call it when the user's client has a socket, but may have to wait until the server has loaded its data. */
+  openIfRestarted(): void {
+    if (this.#servers.key !== undefined) this.open();
+  }
+
   /** Call it when the user's client connects, so that the first lock need not wait for a connection. */
   open(): void {
     // In workerd the first lock may belong to another request.
@@ -74,5 +93,14 @@ export class Supervisor {
   close(options: CloseOptions = {}): void {
     this.#sender().connection.close(options);
     this.#subscriber().close();
+  }
+
+  #watchServer(listener: ReplacementListener): () => void {
+    const { connection } = this.#sender();
+    const findAddress = (key: string): string | undefined =>
+      connection.current?.driver.findMaster?.(key)?.address;
+    const end = this.#servers.watch(listener, findAddress);
+    if (connection.current?.isClosed) this.#reconnector?.start();
+    return end;
   }
 }

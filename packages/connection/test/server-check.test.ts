@@ -79,7 +79,8 @@ async function connectTo(server: FakeServer, options: Partial<UserClient> = {}) 
 it.each([
   [0, PAUSE_MS],
   [4_000, 6_000],
-  [PAUSE_MS, 0],
+  [PAUSE_MS, 2_000],
+  [2 * HOUR_MS, 2_000],
 ])("after an outage of %i ms, a restarted server abstains for %i ms", async (outageMs, leftMs) => {
   const { lock, lose, reconnect } = await connectTo(startRun("old"));
   await lock();
@@ -323,14 +324,12 @@ describe.each([
 
 it("the locks of another shard are sent again only after the first reconnection", async () => {
   const proxy = routeByKey({ a: startRun("a"), b: startRun("b") });
-  const { lock, attempt, lose, reconnect } = await connectTo(proxy);
+  const { lock, attempt, lose } = await connectTo(proxy);
   await lock("a");
   await pass(5_000);
   lose();
-  await reconnect();
   expect(await attempt("b")).toMatchObject({ needsResend: true });
   lose();
-  await reconnect();
   expect(await attempt("b")).toBe(1);
 });
 

@@ -155,6 +155,7 @@ export function supervisedNode(
       return supervisor.notReady;
     },
     send: (command, options) => supervisor.send(command, options, name),
+    watchServer: supervisor.watchServer,
     get subscribe() {
       return canSubscribe === false ? undefined : subscribe;
     },

@@ -99,6 +99,7 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
     send: (command, options) => supervisor.send(command, options, name),
     keyPrefix: userClient.options.keyPrefix,
     subscribe: (channel, listener) => supervisor.subscribe(channel, listener),
+    watchServer: supervisor.watchServer,
     ...(userClient.isCluster && {
       colocate: (key, lockKey) => colocate(key, lockKey, userClient.options.keyPrefix),
     }),

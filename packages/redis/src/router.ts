@@ -11,7 +11,7 @@ import {
   Subscriber,
   type Supervisor,
 } from "@redlatch/connection";
-import type { Command } from "@redlatch/core";
+import type { Command, RedisNode } from "@redlatch/core";
 import {
   errorFields,
   isMoved,
@@ -36,7 +36,7 @@ import {
 } from "./client.ts";
 import { connectToMaster } from "./connection.ts";
 import { nodeName } from "./name.ts";
-import { getSupervisor } from "./supervise.ts";
+import { getKnownServers, getSupervisor } from "./supervise.ts";
 
 /** What the errors of subscriptions call their server. */
 const ANY_MASTER = "a master";
@@ -93,6 +93,18 @@ export class Router {
   /** The address of a pool's or sentinel's master, once it is known. */
   get serverName(): string | undefined {
     return this.#lent && nodeName(this.#lent);
+  }
+
+  /** The `watchServer` of its nodes. Undefined where servers are not checked. */
+  get watchServer(): RedisNode["watchServer"] {
+    const driver = this.#driver;
+    if (isWorkerd() || (isSentinel(driver) && !lendsClient(driver))) return undefined;
+    const servers = getKnownServers(driver, this.#replication);
+    const findAddress = (key: string): string | undefined => {
+      const master = isCluster(driver) ? this.#findMaster(key) : undefined;
+      return master && nodeName(master);
+    };
+    return (listener) => servers.watch(listener, findAddress);
   }
 
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {

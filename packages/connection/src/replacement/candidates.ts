@@ -12,6 +12,8 @@ interface CandidateOwner {
   onSuccess(candidate: OwnConnection): void;
   /** A connection could not be opened, or was lost during its trial. */
   onFailure(candidate: OwnConnection): void;
+  /** A connection has ended, before or after its success. */
+  onClose(): void;
 }
 
 /**
@@ -73,7 +75,7 @@ export class Candidates {
   }
 
   #add(): OwnConnection {
-    const candidate = new OwnConnection(this.#client);
+    const candidate = new OwnConnection(this.#client, { onClose: this.#owner.onClose });
     this.#all.add(candidate);
     this.#newest = candidate;
     this.#cancelOverdue();

@@ -25,8 +25,12 @@ export interface CloseOptions {
   readonly drainMs?: number | undefined;
 }
 
-/** Called when a connection begins to carry the commands. It may lead to another server than the previous one. */
-type OnAdoption = (connection: OwnConnection, previous: OwnConnection | undefined) => void;
+interface Listeners {
+  /** Called when a connection begins to carry the commands. It may lead to another server than the previous one. */
+  onAdoption(connection: OwnConnection, previous: OwnConnection | undefined): void;
+  /** Called when any connection or attempt has ended. */
+  onClose(): void;
+}
 
 /**
  * Decides which connection carries the lock commands. Commands drive everything: they open the connection, check an idle
@@ -35,7 +39,7 @@ type OnAdoption = (connection: OwnConnection, previous: OwnConnection | undefine
 export class LockConnection {
   readonly #waiting = new WaitingCommands();
   readonly #client: UserClient;
-  readonly #onAdoption: OnAdoption;
+  readonly #onAdoption: Listeners["onAdoption"];
   readonly #candidates: Candidates;
   readonly #replicaBackoff = new Backoff(REFUSED_RETRY_MS);
   readonly #searchBackoff = new Backoff(REFUSED_RETRY_MS, MAX_REFUSED_RETRY_MS);
@@ -49,7 +53,7 @@ export class LockConnection {
   #search: Promise<void> | undefined;
   #cancelClose = (): void => {};
 
-  constructor(client: UserClient, onAdoption: OnAdoption) {
+  constructor(client: UserClient, { onAdoption, onClose }: Listeners) {
     this.#client = client;
     this.#onAdoption = onAdoption;
     this.#candidates = new Candidates(client, {
@@ -59,6 +63,7 @@ export class LockConnection {
       },
       onSuccess: (candidate) => this.#adopt(candidate),
       onFailure: (candidate) => this.#noteFailure(candidate),
+      onClose,
     });
   }
 
@@ -92,6 +97,16 @@ export class LockConnection {
   /** Whether no command can overtake another one on a second connection. */
   get isOrdered(): boolean {
     return this.#replaced.every(({ isClosed }) => isClosed) && !this.#search;
+  }
+
+  /** Whether there is no connection, or only one that has stopped answering. */
+  get isDown(): boolean {
+    return !this.#current?.isReady || this.#isSilent(performance.now());
+  }
+
+  /** Tries to replace a connection that is down, as a command would. */
+  reconnect(): void {
+    this.#connectIfDue();
   }
 
   /** Connects ahead of the next command. */

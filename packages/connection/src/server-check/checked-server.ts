@@ -2,13 +2,15 @@ import type { Command } from "@redlatch/core";
 import {
   isAbstention,
   isForbidden,
+  isLoading,
   isUnsupported,
+  type LostKeysCheck,
   markNeedsResend,
   type ServerCheck,
 } from "@redlatch/core/internal";
 import type { KnownMaster } from "../driver.ts";
-import { sleep } from "../runtime/timer.ts";
-import { GRACE_MS } from "../time-limits.ts";
+import { after, sleep } from "../runtime/timer.ts";
+import { GRACE_MS, POLL_MS } from "../time-limits.ts";
 import { evictionError, quarantineError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
 import { type Eviction, type Reading, type Run, readServer } from "./reading.ts";
@@ -18,6 +20,8 @@ import type { Contact, ServerHistory } from "./server-history.ts";
 const READ_EVERY_MS = 1_000;
 /** An older reading says too little about the memory, so scripts look for themselves until the next one arrives. */
 const OUTDATED_MS = 2 * READ_EVERY_MS;
+/** How long a restarted server grants no new lock after it is ready, so that holders can put their keys back. */
+const HOLDERS_FIRST_MS = 2_000;
 
 /**
  * Keeps the server of one connection from granting locks after a restart or failover, or while it may evict them.
@@ -34,12 +38,13 @@ export class CheckedServer implements Contact {
   #doubtedMs = Infinity;
   /** When the last reading was sent. */
   #askedMs = -Infinity;
-  /** When the server last answered or refused a reading. Undefined before the first time. */
+  /** When the server last answered or refused a reading. Undefined while it is not known which server this is. */
   #readMs: number | undefined;
   #isRefused = false;
   #eviction: Eviction | undefined;
   /** The latest reading, while it is in flight. */
   #reading: Promise<void> | undefined;
+  #cancelRepeat: (() => void) | undefined;
 
   constructor(servers: KnownServers, master: KnownMaster) {
     this.#servers = servers;
@@ -71,9 +76,17 @@ export class CheckedServer implements Contact {
     else if (this.#servers.key !== undefined && this.#mayAsk(sentMs)) this.#read(key);
   }
 
-  /** Sends an acquisition, or a command that inspects a lock. */
+  /** Starts a reading if this server may have replaced a known one, and has not been read. */
+  readIfUnread(): Promise<void> | undefined {
+    const { key } = this.#servers;
+    if (key === undefined || this.#readMs !== undefined) return undefined;
+    return this.#mayAsk(performance.now()) ? this.#read(key) : Promise.resolve();
+  }
+
+  /** Sends a command that has a check. */
   send(command: Command, key: string, check: ServerCheck, nowMs: number): Promise<unknown> {
     if (check.report) return this.#inspect(command, key, check);
+    if (check.lostKeys) return this.#askAboutLostKeys(command, key, check.lostKeys);
     const master = this.#master;
     if (this.#isDue(check, nowMs)) this.#read(key);
     const options = this.#chooseOptions(check, nowMs);
@@ -95,6 +108,20 @@ export class CheckedServer implements Contact {
     if (reading) await this.#waitBriefly(reading);
     const abstention = this.#findAbstention(check, this.#eviction);
     if (abstention) check.report?.(abstention);
+    return reply;
+  }
+
+  async #askAboutLostKeys(command: Command, key: string, check: LostKeysCheck): Promise<unknown> {
+    const wasReplaced = (): boolean =>
+      this.#history.replacedMs > performance.now() - check.grantedAgoMs();
+    let reading: Promise<void> | undefined;
+    if (!wasReplaced()) {
+      // A proxy can hide a restart, so new locks are in doubt, too, until this reading arrives.
+      this.#readMs = undefined;
+      reading = this.#read(key);
+    }
+    const [reply] = await Promise.all([this.#master.send(command, key), reading]);
+    if (wasReplaced()) check.onReplaced();
     return reply;
   }
 
@@ -138,7 +165,9 @@ export class CheckedServer implements Contact {
   }
 
   #pauseLeftMs({ pauseMs, wait }: ServerCheck, nowMs: number): number {
-    return this.#history.findChangeMs(wait, nowMs) + pauseMs - nowMs;
+    if (pauseMs === 0) return 0;
+    const expiredMs = this.#history.findChangeMs(wait, nowMs) + pauseMs;
+    return Math.max(expiredMs, this.#history.readyMs + HOLDERS_FIRST_MS) - nowMs;
   }
 
   /** Starts a reading, unless one is in flight that is younger than `maxAgeMs`. Rejects if the server cannot answer. */
@@ -148,9 +177,21 @@ export class CheckedServer implements Contact {
     const end = (): void => {
       if (this.#reading === reading) this.#reading = undefined;
     };
-    reading.then(end, end);
+    reading.then(end, (error) => {
+      end();
+      if (isLoading(error)) this.#followLoading();
+    });
     this.#reading = reading;
     return reading;
+  }
+
+  /** Reads until the server is ready, because only that shows when the time of the holders begins. */
+  #followLoading(): void {
+    this.#history.noteLoading();
+    this.#cancelRepeat?.();
+    this.#cancelRepeat = after(POLL_MS, () => {
+      if (this.endedMs === Infinity) this.readIfUnread();
+    });
   }
 
   async #readAndNote(key: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { LinkedList, type ReplacementListener } from "@redlatch/core/internal";
 import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
@@ -5,9 +6,13 @@ import { type Contact, ServerHistory } from "./server-history.ts";
 /** Each restart of a shard adds a run, so the oldest ones are dropped. No Cluster has this many masters. */
 const MAX_OTHER_SHARDS = 1_000;
 
+/** Called when a run has replaced another one, with the addresses of both. */
+type Listener = (addresses: readonly (string | undefined)[]) => void;
+
 /** The servers of one node. Only a Cluster has several, by their addresses. They outlive the node's connections. */
 export class KnownServers {
   readonly #histories = new Map<string | undefined, ServerHistory>();
+  readonly #listeners = new LinkedList<Listener>();
   #key: string | undefined;
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
@@ -21,6 +26,29 @@ export class KnownServers {
     return this.#otherShards.length > 0;
   }
 
+  /** Whether this process holds locks on the node, or looks after their keys. */
+  get hasHolders(): boolean {
+    return !this.#listeners.isEmpty;
+  }
+
+  /**
+   * Serves `RedisNode.watchServer`.
+   *
+   * @param findAddress - Finds the master of a key in a Cluster. Undefined if that is not known.
+   */
+  watch(
+    listener: ReplacementListener,
+    findAddress: (key: string) => string | undefined,
+  ): () => void {
+    const link = this.#listeners.add((addresses) =>
+      listener((key) => {
+        const address = findAddress(key);
+        return address === undefined || addresses.includes(address);
+      }),
+    );
+    return () => this.#listeners.delete(link);
+  }
+
   /** From now on, a doubt about the checked server does not concern the locks of this run. */
   addOtherShard({ id }: Run): void {
     if (this.#otherShards.includes(id)) return;
@@ -29,7 +57,7 @@ export class KnownServers {
 
   /** Adds a connection to the history of its address, and returns that. */
   add(address: string | undefined, contact: Contact): ServerHistory {
-    const history = this.#histories.get(address) ?? new ServerHistory();
+    const history = this.#histories.get(address) ?? new ServerHistory(address);
     history.add(contact);
     this.#histories.set(address, history);
     for (const other of this.#listOthers(history)) if (other.isOver) this.#delete(other);
@@ -37,11 +65,13 @@ export class KnownServers {
   }
 
   /**
-   * Chooses the options with which a script abstains if its server may have replaced another one after `sinceMs`. They
-   * serve until `contact` has its first reading, and may suspect too much.
+   * Chooses the options with which a script abstains if its server may have replaced another one. They serve until
+   * `contact` has its reading, and may suspect too much.
+   *
+   * @param sinceMs - A master at another address counts only if it was in contact after this time.
    */
   chooseRestartOptions(history: ServerHistory, contact: Contact, sinceMs: number): string[] {
-    if (history.mayHaveChanged(contact, sinceMs)) {
+    if (history.mayHaveChanged(contact)) {
       if (!history.run) return ["abstains", "1"];
       const ids = [history.run.id, ...this.#otherShards];
       return ["expects", ids.map((id) => `run_id:${id}`).join(" ")];
@@ -60,17 +90,25 @@ export class KnownServers {
     this.#key ??= key;
     this.#otherShards = this.#otherShards.filter((id) => id !== run.id);
     const isNewMaster = run.replicationId !== history.run?.replicationId;
+    const { replacedMs } = history;
     history.noteRun(run, contact);
-    if (isNewMaster && run.formerMasterId) this.#followFailover(history, run);
+    const formers = isNewMaster && run.formerMasterId ? this.#followFailover(history, run) : [];
+    if (history.replacedMs === replacedMs) return;
+    const addresses = [history, ...formers].map(({ address }) => address);
+    for (const listener of this.#listeners.toArray()) listener(addresses);
   }
 
-  /** In a Cluster, the successor of a master has another address. A master that only gets slots was not its replica. */
-  #followFailover(successor: ServerHistory, { formerMasterId }: Run): void {
+  /**
+   * In a Cluster, the successor of a master has another address. A master that only gets slots was not its replica.
+   * Returns the masters that it may have replaced.
+   */
+  #followFailover(successor: ServerHistory, { formerMasterId }: Run): readonly ServerHistory[] {
     const others = this.#listOthers(successor);
     const former = others.find(({ run }) => run?.replicationId === formerMasterId);
-    for (const other of former ? [former] : others.filter(mayBeReplaced))
-      successor.noteFailover(other);
+    const formers = former ? [former] : others.filter(mayBeReplaced);
+    for (const other of formers) successor.noteSuccession(other);
     if (former) this.#delete(former);
+    return formers;
   }
 
   #listOthers(history: ServerHistory): ServerHistory[] {
@@ -79,8 +117,7 @@ export class KnownServers {
 
   #delete(history: ServerHistory): void {
     history.close();
-    for (const [address, other] of this.#histories)
-      if (other === history) this.#histories.delete(address);
+    this.#histories.delete(history.address);
   }
 }
 

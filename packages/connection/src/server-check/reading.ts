@@ -8,6 +8,8 @@ export interface Run {
   /** The server has started between these times, by `performance.now()`. */
   readonly earliestStartMs: number;
   readonly latestStartMs: number;
+  /** False if it is known to have started without data, so that it was ready immediately. */
+  readonly mayHaveLoaded: boolean;
   /** Changes at each start and promotion, and also when a master gets its first replica. */
   readonly replicationId: string | undefined;
   /** Whether the server has had a replica lately, so that the next one will not change its replication ID. */
@@ -56,11 +58,16 @@ function parseRun(info: string, sentMs: number): Run | undefined {
     // The uptime counts the changes of the clock's second, so it can be wrong by a second either way.
     earliestStartMs: sentMs - uptimeMs - 1_000,
     latestStartMs: performance.now() - Math.max(0, uptimeMs - 1_000),
+    mayHaveLoaded: !hasStartedEmpty(info),
     replicationId: readField(info, "master_replid"),
     hasBacklog: readField(info, "repl_backlog_active") === "1",
     formerMasterId: info.includes(NEVER_PROMOTED) ? undefined : readField(info, "master_replid2"),
   };
 }
+
+/** Redis 6 does not say how many keys it has loaded. */
+const hasStartedEmpty = (info: string): boolean =>
+  readField(info, "rdb_last_load_keys_loaded") === "0" && readField(info, "aof_enabled") === "0";
 
 const readField = (info: string, name: string): string | undefined =>
   new RegExp(`^${name}:(\\S+)`, "m").exec(info)?.[1];

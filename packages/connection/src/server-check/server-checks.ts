@@ -31,8 +31,13 @@ export class ServerChecks {
 
   /** Call it when a connection begins to carry the commands. Its lifetime can reveal a restart before the first lock. */
   add(connection: OwnConnection): void {
-    if (!this.#isCluster) this.#findServer(connection);
+    this.readIfUnread(connection);
     connection.onAnswer = (key, sentMs) => this.#noteAnswer(connection, key, sentMs);
+  }
+
+  /** Reads the server of a connection if it may have replaced a known one. Returns undefined if there is no doubt. */
+  readIfUnread(connection: OwnConnection): Promise<void> | undefined {
+    return this.#isCluster ? undefined : this.#findServer(connection).readIfUnread();
   }
 
   send(

@@ -15,17 +15,36 @@ const SHORTEST_CONTACT_MS = 1_000;
 /** A waiting call asks at least this often by default. A longer silence is an outage. */
 const LONGEST_SLEEP_MS = 10_000;
 
+/** How long a server is assumed to load its data after its start, or after it was last seen loading. */
+const UNSEEN_LOADING_MS = 8_000;
+
+/** An address is remembered for this long after its last connection, because work can outlast a long outage. */
+const REMEMBER_MS = 3_600_000;
+
+const hasLedToServer = ({ openedMs, endedMs }: Contact): boolean =>
+  endedMs - openedMs > SHORTEST_CONTACT_MS;
+
 /** What this process knows about the servers behind one address, and when one has replaced another. */
 export class ServerHistory {
-  /** The run that was read last, and the connection that has read it. */
-  #known: { readonly run: Run; readonly contact: Contact } | undefined;
+  /** Undefined outside a Cluster. */
+  readonly address: string | undefined;
+  /** The run that was read last, the connection that has read it, and when. */
+  #known: { readonly run: Run; readonly contact: Contact; readonly readMs: number } | undefined;
   /** The connections since then. They may have led to that run or to a later one. */
   #unread: Contact[] = [];
   #changedMs = -Infinity;
   /** The latest time at which the previous run may have ended, if the process was not idle. */
   #latestChangeMs = -Infinity;
+  #replacedMs = -Infinity;
+  #readyMs = -Infinity;
+  /** When the server last rejected a reading because it was loading its data. */
+  #loadingMs = -Infinity;
   #isClosed = false;
   #wasReadable = true;
+
+  constructor(address: string | undefined) {
+    this.address = address;
+  }
 
   get run(): Run | undefined {
     return this.#known?.run;
@@ -41,9 +60,19 @@ export class ServerHistory {
     return this.#known?.contact.endedMs ?? Infinity;
   }
 
-  /** Whether all its connections have ended so long ago that they can cause no pause. */
+  /** Replies from before this time came from another run than the known one. */
+  get replacedMs(): number {
+    return this.#replacedMs;
+  }
+
+  /** When the server was ready after the last restart that this process has noticed. */
+  get readyMs(): number {
+    return this.#readyMs;
+  }
+
+  /** Whether all its connections have ended so long ago that no holder is likely to ask about them. */
   get isOver(): boolean {
-    const oldestMs = performance.now() - MAX_PAUSE_MS;
+    const oldestMs = performance.now() - REMEMBER_MS;
     const contacts = this.#known ? [this.#known.contact, ...this.#unread] : this.#unread;
     return contacts.every(({ endedMs }) => endedMs < oldestMs);
   }
@@ -72,13 +101,15 @@ export class ServerHistory {
 
   add(contact: Contact): void {
     const oldestMs = performance.now() - MAX_PAUSE_MS;
-    this.#unread = [...this.#unread.filter(({ endedMs }) => endedMs > oldestMs), contact];
+    // However long ago it has ended, the first one can show that a server ran before the present one.
+    const first = this.#unread.find(hasLedToServer);
+    const kept = this.#unread.filter((other) => other === first || other.endedMs > oldestMs);
+    this.#unread = [...kept, contact];
   }
 
-  /** Whether the first reading of `contact` could show a change after `sinceMs`. */
-  mayHaveChanged(contact: Contact, sinceMs: number): boolean {
-    const now = performance.now();
-    return this.#listEarlier(contact, now).some(({ endedMs }) => endedMs > sinceMs);
+  /** Whether the next reading of `contact` could show a change. */
+  mayHaveChanged(contact: Contact): boolean {
+    return this.#listEarlier(contact, performance.now()).length > 0;
   }
 
   /** Whether a server behind the same connection runs beside the known one, and has not just taken its place. */
@@ -98,24 +129,53 @@ export class ServerHistory {
     this.#wasReadable = isReadable;
   }
 
+  noteLoading(): void {
+    this.#loadingMs = performance.now();
+  }
+
   /** Notes the run that `contact` has read, and the change if it is another one. */
   noteRun(run: Run, contact: Contact): void {
     // A replaced connection may still answer.
     if (this.#known && contact.openedMs < this.#known.contact.openedMs) return;
-    if (run.id !== this.run?.id) {
-      // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
-      // an idle connection to a dead or demoted master may have lasted until now.
-      const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
-      const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
-      this.#noteChange(restartMs, restartMs);
-      if (restartMs <= this.answeredMs) this.noteFailover(this);
-    }
-    this.#known = { run, contact };
+    if (run.id !== this.run?.id) this.#noteOtherRun(run, contact);
+    this.#known = { run, contact, readMs: performance.now() };
     this.#unread = this.#unread.filter(({ openedMs }) => openedMs > contact.openedMs);
   }
 
-  /** Notes that the server has taken the place of the run that `former` knows. */
-  noteFailover({ answeredMs, endedMs }: ServerHistory): void {
+  /** Notes that the known run has taken the place of the one that `former` knows. */
+  noteSuccession(former: ServerHistory): void {
+    this.#noteFailover(former);
+    this.#replacedMs = this.#known?.contact.openedMs ?? performance.now();
+  }
+
+  #noteOtherRun(run: Run, contact: Contact): void {
+    const known = this.#known;
+    const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
+    if (ends.length === 0) return;
+    // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
+    // an idle connection to a dead or demoted master may have lasted until now.
+    const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
+    this.#noteChange(restartMs, restartMs);
+    this.#readyMs = Math.min(performance.now(), this.#estimateReadyMs(run));
+    if (!known) return;
+    // If a proxy has kept the connection open, the last answers may have come from the new run.
+    const isSameConnection = contact === known.contact;
+    if (isSameConnection && !run.formerMasterId && run.latestStartMs > known.readMs) {
+      this.#replacedMs = run.latestStartMs;
+      return;
+    }
+    if (restartMs <= this.answeredMs) this.#noteFailover(this);
+    this.#replacedMs = isSameConnection ? performance.now() : contact.openedMs;
+  }
+
+  /** A server does not say when it has finished loading, and its uptime includes that time. */
+  #estimateReadyMs({ latestStartMs, mayHaveLoaded }: Run): number {
+    const unreadyMs = Math.max(latestStartMs, this.#loadingMs);
+    const hasLoaded = mayHaveLoaded || this.#loadingMs > (this.#known?.readMs ?? -Infinity);
+    return hasLoaded ? unreadyMs + UNSEEN_LOADING_MS : unreadyMs;
+  }
+
+  #noteFailover({ answeredMs, endedMs }: ServerHistory): void {
     this.#noteChange(
       answeredMs,
       Math.min(endedMs, answeredMs + LONGEST_SLEEP_MS, performance.now()),
@@ -130,10 +190,7 @@ export class ServerHistory {
   /** The connections that have led to a server before `beforeMs`, except for the unread `current` one. */
   #listEarlier(current: Contact, beforeMs: number): Contact[] {
     const unread = this.#unread.filter(
-      (contact) =>
-        contact !== current &&
-        contact.openedMs < beforeMs &&
-        contact.endedMs - contact.openedMs > SHORTEST_CONTACT_MS,
+      (contact) => contact !== current && contact.openedMs < beforeMs && hasLedToServer(contact),
     );
     return this.#known ? [this.#known.contact, ...unread] : unread;
   }

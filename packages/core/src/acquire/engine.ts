@@ -1,6 +1,7 @@
 import { RedlockClosedError } from "../base/errors.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
-import type { LeaseHost } from "../lease/lease-state.ts";
+import type { LeaseHost, LeaseState } from "../lease/lease-state.ts";
+import { RestartWatch } from "../lease/restart-watch.ts";
 import { Lines } from "../line/lines.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { NodeListCheck } from "../nodes/node-list.ts";
@@ -27,18 +28,22 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly latestRuns: Map<string, string>;
 }
 
-export const createEngine = (nodeGroup: NodeGroup): Engine =>
-  isolateCalls({
+export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
+  const timer = new SharedTimer(nodeGroup.clock);
+  const leases = new LinkedList<LeaseState>();
+  return isolateCalls({
     nodeGroup,
     nodeList: new NodeListCheck(nodeGroup),
     fencingTokens: new FencingTokenSource(),
     activeWaits: new LinkedList(),
-    timer: new SharedTimer(nodeGroup.clock),
-    leases: new LinkedList(),
+    timer,
+    leases,
     leaseCount: new WaitGroup(),
+    restartWatch: RestartWatch.ifNeeded(nodeGroup, settings, leases, timer),
     runningWork: new WaitGroup(),
     latestRuns: new Map(),
   });
+}
 
 /** The state for calls that depend on no other call, like those of another process. */
 export const isolateCalls = (
@@ -53,7 +58,7 @@ export const isolateCalls = (
 
 /** Ends all waits, tells the holders, and waits for them and for the commands in progress. */
 export async function closeEngine(
-  { nodeGroup, activeWaits, leases, leaseCount, runningWork }: Engine,
+  { nodeGroup, activeWaits, leases, leaseCount, restartWatch, runningWork }: Engine,
   settings: Settings,
   { graceMs, waitForLeases, drain }: { graceMs: number; waitForLeases: boolean; drain: boolean },
 ): Promise<void> {
@@ -64,6 +69,8 @@ export async function closeEngine(
   for (const { notice, resources } of leases.toArray())
     notice.interrupt(new RedlockClosedError(resources));
   await atMost(clock, drain ? roundTimeoutMs(nodes, settings) : graceMs, finished);
+  const lostKeys = restartWatch?.lostKeys ?? [];
+  restartWatch?.close();
   const ended = background.close();
   // This cancels their timers, because a closed Redlock starts no new ones.
   for (const lease of leases.toArray()) lease.schedule();
@@ -73,4 +80,5 @@ export async function closeEngine(
   if (platform.cancelsCommands) return;
   // These leases are left to expire, so no release ends their unanswered attempts, which would keep the process alive.
   for (const { lock } of leases.toArray()) lock.claim.writeOptions.abort();
+  for (const { claim } of lostKeys) claim.writeOptions.abort();
 }

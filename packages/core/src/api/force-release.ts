@@ -28,6 +28,8 @@ export async function forceRelease(
     .toArray()
     .filter(({ lock }) => lock.claim.primitive.resources.includes(resource));
   for (const lease of own) lease.lose("it was deleted by forceRelease");
+  for (const keys of engine.restartWatch?.lostKeys ?? [])
+    if (keys.claim.primitive.resources.includes(resource)) keys.giveUp();
   engine.nodeGroup.background.track(round.complete(), settings.waitUntil);
   const outcome = RELEASE_OUTCOMES[await round.until(majorityAnswer)];
   const mayBeOvertaken = own.length > 0 && !engine.nodeGroup.isOrdered;

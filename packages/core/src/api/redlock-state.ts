@@ -33,7 +33,8 @@ export class RedlockState {
     refuseBuiltInOptions(options);
     this.settings = resolveOptions(options);
     this.usingSettings = { ...this.settings, autoExtend: options.autoExtend ?? true };
-    this.engine = createEngine(createNodeGroup([...nodes], this.settings.clock, this.events));
+    const nodeGroup = createNodeGroup([...nodes], this.settings.clock, this.events);
+    this.engine = createEngine(nodeGroup, this.settings);
   }
 
   /**

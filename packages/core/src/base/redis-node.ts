@@ -23,7 +23,8 @@ export interface SendOptions {
    */
   readonly acquisition?: Acquisition | undefined;
   /**
-   * Present if the command asks for a new lock, or inspects one. Adapters with their own connection act on it.
+   * Present if the command asks for a new lock, or needs to know its server. Adapters with their own connection act on
+   * it.
    *
    * @internal
    */
@@ -40,7 +41,20 @@ export interface ServerCheck {
   readonly wait?: { waitedMs(): number } | undefined;
   /** If present, the command only reads. The adapter then passes the error of a node that abstains to this function. */
   readonly report?: (abstention: Error) => void;
+  /** If present, the command asks about the keys of a lost lease, and its reply waits for a reading of the server. */
+  readonly lostKeys?: LostKeysCheck;
 }
+
+/** Asks an adapter whether keys went with their server. */
+export interface LostKeysCheck {
+  /** How long ago the node last granted the keys. */
+  grantedAgoMs(): number;
+  /** Called before the reply, if another run of a server has taken over since that grant. */
+  onReplaced(): void;
+}
+
+/** Called when a node has found another run of a server. In a Cluster, that concerns only some keys. */
+export type ReplacementListener = (isOnServer: (key: string) => boolean) => void;
 
 /** Tells a driver when to bring its client's reads up to date, so that a new holder sees the previous one's writes. */
 export interface Acquisition {
@@ -146,6 +160,13 @@ export interface RedisNode {
    * late.
    */
   subscribe?(channel: string, listener: () => void): Promise<() => Promise<void>>;
+  /**
+   * Of adapters that check their server: adds a listener, and returns a function that removes it. While there is one,
+   * the adapter replaces a lost connection without waiting for a command.
+   *
+   * @internal
+   */
+  readonly watchServer?: ((listener: ReplacementListener) => () => void) | undefined;
 }
 
 export const isAtMostOnce = ({ ordered = false, atMostOnce = ordered }: RedisNode): boolean =>

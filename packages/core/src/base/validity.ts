@@ -14,6 +14,10 @@ export const driftMs = (ttlMs: number, driftFactor: number): number =>
 export const ttlForValidity = (validityMs: number, driftFactor: number): number =>
   Math.max(10, Math.ceil((validityMs + 3) / (1 - driftFactor)));
 
+/** The longest TTL that certainly leaves less than `validityMs` after the drift is subtracted. */
+export const ttlBelowValidity = (validityMs: number, driftFactor: number): number =>
+  Math.max(1, Math.floor(validityMs / (1 - driftFactor)));
+
 /** The moment `ms` after another one, by both clocks. */
 export const laterBy = ({ monotonicMs, wallMs }: Instant, ms: number): Instant => ({
   monotonicMs: monotonicMs + ms,

@@ -14,6 +14,14 @@ const READING_TURNS = 3;
 
 export type LeaseEnd = "released" | "lost" | "handed over";
 
+/** What is known about the keys of a lease at its loss. */
+export interface KeysAtLoss {
+  /** Whether they are left to expire. Otherwise they are released. */
+  readonly keepsKeys: boolean;
+  /** Whether this process has deleted them, so that no server can have lost them. */
+  readonly wereDeleted: boolean;
+}
+
 /**
  * How long a lock is valid. The lease is held, and `renew` moves its deadline, until it ends for good. Knows nothing of
  * other tasks: the leases of a Redlock are a `LeaseState`.
@@ -67,7 +75,8 @@ export abstract class BaseLease implements ExtendedLease {
   /** Ends the lease for good, and runs the listeners of its loss. The caller has found that the deadline has passed. */
   expire(): void {
     if (this.state !== "held") return;
-    this.#endAsLost(this.describeExpiry(), { keepsKeys: this.keepsKeysAtDeadline });
+    const keepsKeys = this.keepsKeysAtDeadline;
+    this.#endAsLost(this.describeExpiry(), { keepsKeys, wereDeleted: false });
   }
 
   /** Why the lease is not held, to be thrown by the call that needs it. That shows the program the lease's end. */
@@ -97,10 +106,15 @@ export abstract class BaseLease implements ExtendedLease {
     });
   }
 
-  /** Ends a lease whose keys are gone, although its deadline may not have passed. */
+  /**
+   * Ends a lease whose keys are gone, although its deadline may not have passed.
+   *
+   * @param votes - The denials that show it. Absent if this process has deleted the keys.
+   */
   lose(why: string, votes?: readonly Vote[]): void {
     if (this.state !== "held") return;
-    this.#endAsLost({ why, votes }, { keepsKeys: this.settings.keepLostKeys });
+    const keepsKeys = this.settings.keepLostKeys;
+    this.#endAsLost({ why, votes }, { keepsKeys, wereDeleted: votes === undefined });
   }
 
   /** Schedules the next check: for the deadline or the next extension. A check that comes too early does no harm. */
@@ -125,6 +139,11 @@ export abstract class BaseLease implements ExtendedLease {
     this.#cancelTimer?.();
   }
 
+  protected handleLostKeys({ keepsKeys }: KeysAtLoss): void {
+    if (keepsKeys) this.lock.claim.letGo();
+    else this.lock.claim.release();
+  }
+
   protected describeExpiry(): Loss {
     const { obstacle, ttlMs } = this.extender;
     return { why: `its deadline has passed (ttlMs: ${ttlMs})`, cause: obstacle };
@@ -134,11 +153,10 @@ export abstract class BaseLease implements ExtendedLease {
     return remainingMs(this.#deadline, readClocks(this.nodeGroup.clock));
   }
 
-  #endAsLost(loss: Loss, { keepsKeys }: { keepsKeys: boolean }): void {
+  #endAsLost(loss: Loss, keys: KeysAtLoss): void {
     this.end("lost");
     // Before the signal aborts, because its listeners may acquire the lock again.
-    if (keepsKeys) this.lock.claim.letGo();
-    else this.lock.claim.release();
+    this.handleLostKeys(keys);
     this.notice.report(loss);
     this.afterLoss();
   }

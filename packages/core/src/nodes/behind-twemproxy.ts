@@ -31,13 +31,14 @@ import type { RedisNode } from "../base/redis-node.ts";
 export function behindTwemproxy(node: RedisNode): RedisNode {
   if (node.minReplicas)
     throw new TypeError("minReplicas does not work behind twemproxy, which has no WAIT: remove it");
-  const { name, timeoutMs, client, keyPrefix } = node;
+  const { name, timeoutMs, client, keyPrefix, watchServer } = node;
   // Not `ordered`: the proxy may have several connections to a server.
   return {
     name,
     timeoutMs,
     client,
     keyPrefix,
+    watchServer,
     get atMostOnce() {
       return node.atMostOnce ?? node.ordered;
     },

@@ -1,5 +1,5 @@
 import type { ServerCheck } from "../base/redis-node.ts";
-import type { Settings } from "../base/settings.ts";
+import { reactsToRestarts, type Settings } from "../base/settings.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
 import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 
@@ -35,10 +35,14 @@ export function chooseServerCheck(
   purpose: Purpose = "work",
   wait?: ServerCheck["wait"],
 ): ServerCheck | undefined {
-  const areChecksOff = settings.allowEviction && settings.maxPauseMs === 0;
+  const areChecksOff = settings.allowEviction && !reactsToRestarts(settings);
   if (purpose === "record" || areChecksOff) return undefined;
   return new NewLockCheck(settings, purpose, wait);
 }
+
+/** The check of a restored lease. The adapter only reads its server, so that it can recognise another one later. */
+export const chooseHolderCheck = (settings: Settings): ServerCheck | undefined =>
+  reactsToRestarts(settings) ? { pauseMs: 0 } : undefined;
 
 /** The check of a command that only reads. The adapter reports if its node abstains after a restart or failover. */
 export const reportPause = (

@@ -19,6 +19,7 @@ import type { Contents, Primitive } from "./primitive.ts";
  * | repairFreeNodes   | a majority has renewed the lease, and a node has no keys | nothing until the next renewal   |
  * | repairAbsentNodes | an extension needs nodes that have missed the keys       | more repairs, within one timeout |
  * | repairOtherChoice | a node has granted other permits than the lease, or none | one more repair, at once         |
+ * | putBack           | the keys of a lost lease went with a server              | nothing                          |
  */
 
 /** `repairAbsentNodes` sends a denied repair again after up to this part of the timeout. */
@@ -130,10 +131,22 @@ export function repairOtherChoice(keys: RepairedKeys, index: number, vote: Vote)
   });
 }
 
+/** Sets the keys of a lost lease on one node for `leftMs`. Any answer settles what a replaced server has lost. */
+export function putBack(keys: RepairedKeys, index: number, leftMs: number): void {
+  if (keys.phase !== "lost") return;
+  sendRepair(keys, index, leftMs, ({ outcome }) => {
+    if (outcome === "denied") keys.keyStates.forgetPromise(index);
+  });
+}
+
 /** Sets the keys on one node for `leftMs`, as long as this process has the lease. */
 function repairNode(keys: RepairedKeys, index: number, leftMs: number, onVote?: OnVote): void {
+  if (keys.phase === "held") sendRepair(keys, index, leftMs, onVote);
+}
+
+function sendRepair(keys: RepairedKeys, index: number, leftMs: number, onVote?: OnVote): void {
   const ttlMs = Math.floor(leftMs);
-  if (keys.phase !== "held" || ttlMs <= 0) return;
+  if (ttlMs <= 0) return;
   const node = keys.nodeGroup.nodes[index] as RedisNode;
   const command = keys.primitive.repair(node, keys, ttlMs);
   // A command that is sent again for its script could arrive after the release by another process that has the lease.

@@ -18,6 +18,10 @@ export class LinkedList<Item> {
     this.#end.previous = this.#end.next = this.#end;
   }
 
+  get isEmpty(): boolean {
+    return this.#end.next === this.#end;
+  }
+
   add(item: Item): Link<Item> {
     const link = { item, previous: this.#end.previous, next: this.#end };
     link.previous.next = link.next.previous = link;

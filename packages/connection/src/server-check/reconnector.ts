@@ -1,0 +1,66 @@
+import { isReplica } from "@redlatch/core/internal";
+import type { UserClient } from "../driver.ts";
+import { canFallBack } from "../fallback.ts";
+import type { LockConnection } from "../replacement/lock-connection.ts";
+import { after } from "../runtime/timer.ts";
+import { POLL_MS } from "../time-limits.ts";
+import type { KnownServers } from "./known-servers.ts";
+import type { ServerChecks } from "./server-checks.ts";
+
+/**
+ * While there are holders, replaces a lost connection and reads its server without waiting for a command. Their next
+ * extension may be far away, and a client's own delay before it reconnects grows to several seconds.
+ */
+export class Reconnector {
+  readonly #client: UserClient;
+  readonly #connection: LockConnection;
+  readonly #checks: ServerChecks;
+  readonly #servers: KnownServers;
+  #isRunning = false;
+
+  constructor(
+    client: UserClient,
+    connection: LockConnection,
+    checks: ServerChecks,
+    servers: KnownServers,
+  ) {
+    this.#client = client;
+    this.#connection = connection;
+    this.#checks = checks;
+    this.#servers = servers;
+  }
+
+  /** Call it when a connection may have ended. It stops by itself when a server has been read. */
+  start(): void {
+    if (this.#isRunning || !this.#isNeeded) return;
+    this.#isRunning = true;
+    // The connection may be closing because its client is, which the driver reports a moment later.
+    after(0, () => this.#poll());
+  }
+
+  get #isNeeded(): boolean {
+    const client = this.#client;
+    // Only the driver knows which server of a Cluster has a key now, and it finds that out by commands.
+    if (client.isInCluster || !this.#servers.hasHolders || !client.isOpen) return false;
+    return !canFallBack(client, this.#connection.failureCause);
+  }
+
+  #poll(): void {
+    this.#isRunning = this.#isNeeded && this.#tryServer() === "in doubt";
+    if (this.#isRunning) after(POLL_MS, () => this.#poll());
+  }
+
+  #tryServer(): "known" | "in doubt" {
+    const connection = this.#connection;
+    const { current } = connection;
+    if (!current || connection.isDown) {
+      connection.reconnect();
+      return "in doubt";
+    }
+    const reading = this.#checks.readIfUnread(current);
+    reading?.catch((error) => {
+      if (isReplica(error)) connection.leaveReplica(current);
+    });
+    return reading ? "in doubt" : "known";
+  }
+}
