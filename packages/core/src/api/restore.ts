@@ -85,6 +85,7 @@ export async function restore(
     turn.preventStreak();
     claim.hold();
     const leaseState = new LeaseState(engine, turn, lock, validityMs);
+    leaseState.extender.postponeLimit(settings.ttlMs);
     nodeGroup.events.emit("acquired", { resources, attempts: 1, waitedMs: wait.waitedMs() });
     return leaseState;
   } finally {

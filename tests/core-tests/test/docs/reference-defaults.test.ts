@@ -33,23 +33,25 @@ const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
     const outlastsTtl = (lease: Lease | null) =>
       deployment.sleep(2_000).then(() => lease!.isHeld());
     const ttlMs = 1_000;
-    const restore = (lease: Lease) => redlock.restore(lease.handOver());
+    const restore = (options?: { ttlMs: number }) => (lease: Lease) =>
+      redlock.restore(lease.handOver(), options);
     const extended = Promise.all([
       redlock.using("a", { ttlMs }, outlastsTtl),
       redlock.tryUsing("b", { ttlMs }, outlastsTtl).then((result) => result.ran && result.value),
       redlock.acquire("c").then(outlastsTtl),
       redlock.tryAcquire("d").then(outlastsTtl),
+      redlock.acquire("h", { ttlMs }).then(restore()).then(outlastsTtl),
     ]);
     const expired = Promise.all([
-      redlock.acquire("e").then(restore).then(outlastsTtl),
+      redlock.acquire("e").then(restore({ ttlMs })).then(outlastsTtl),
       redlock.acquire("f", { ttlMs }).then(outlastsTtl),
       redlock.tryAcquire("g", { ttlMs }).then(outlastsTtl),
     ]);
     expect(await deployment.run(Promise.all([extended, expired]))).toEqual([
-      [true, true, true, true],
+      [true, true, true, true, true],
       [false, false, false],
     ]);
-    return "true, except in `restore`, and if you pass `ttlMs` to `acquire` or `tryAcquire`";
+    return "true, except if you pass `ttlMs` to `acquire`, `tryAcquire` or `restore`";
   },
 
   async onLost() {

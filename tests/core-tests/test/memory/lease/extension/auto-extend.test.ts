@@ -23,7 +23,7 @@ it("automatic extension runs at a third of the TTL, or up to a 32nd of that earl
   await setup.release(lease);
 });
 
-it("automatic extension is off in restore and on in other calls, unless the call or the constructor says otherwise", async () => {
+it("automatic extension is on in all calls, unless the call or the constructor says otherwise", async () => {
   for (const byConstructor of [undefined, true, false]) {
     for (const byCall of [undefined, true, false]) {
       const setup = createSetup(1);
@@ -44,7 +44,7 @@ it("automatic extension is off in restore and on in other calls, unless the call
       const inUsing = await redlock.using("u", options, wait("lock:u"));
       const inTryUsing = await redlock.tryUsing("t", options, wait("lock:t"));
       const asked = byCall ?? byConstructor;
-      expect(inRestore, `${byConstructor} ${byCall}`).toBe(asked ?? false);
+      expect(inRestore, `${byConstructor} ${byCall}`).toBe(asked ?? true);
       expect(inAcquire, `${byConstructor} ${byCall}`).toBe(asked ?? true);
       expect(inUsing, `${byConstructor} ${byCall}`).toBe(asked ?? true);
       expect(inTryUsing).toEqual({ ran: true, value: asked ?? true });

@@ -47,7 +47,8 @@ it.each(KINDS)("a %s that has expired is printed only at its release", async (ki
 });
 
 it("a restored lease that has expired is printed at its release", async () => {
-  const lease = await redlock.restore((await redlock.acquire("a")).handOver());
+  const handle = (await redlock.acquire("a")).handOver();
+  const lease = await redlock.restore(handle, { autoExtend: false });
   await outliveTtl();
   await lease.release();
   expect(warn.mock.calls).toEqual([WARNING]);
