@@ -30,7 +30,7 @@ export interface LostLease {
  * | ---------------------------------------------------- | ------------------------------------------------- |
  * | too many lack them, although their server has stayed | they are given up, because somebody deleted them  |
  * | a majority has them, and no server was replaced      | they are given up, because the lease just expired |
- * | a server was replaced                                | they are set again, and live as the lease would   |
+ * | a server was replaced                                | they are set when free, and live as a lease would |
  * | nothing certain                                      | the nodes are asked again                         |
  */
 export class LostKeys {
@@ -56,7 +56,7 @@ export class LostKeys {
     this.claim.noteLoss();
   }
 
-  /** Whether a server that had the keys was replaced, so that they were set again where they were free. */
+  /** Whether a server that had the keys was replaced, so that they are set again where they are free. */
   get haveComeBack(): boolean {
     return this.#haveComeBack;
   }

@@ -19,7 +19,7 @@ import type { Contents, Primitive } from "./primitive.ts";
  * | repairFreeNodes   | a majority has renewed the lease, and a node has no keys | nothing until the next renewal   |
  * | repairAbsentNodes | an extension needs nodes that have missed the keys       | more repairs, within one timeout |
  * | repairOtherChoice | a node has granted other permits than the lease, or none | one more repair, at once         |
- * | putBack           | the keys of a lost lease went with a server              | nothing                          |
+ * | putBack           | the keys of a lost lease went with a server              | the next round of `LostKeys`     |
  */
 
 /** `repairAbsentNodes` sends a denied repair again after up to this part of the timeout. */
@@ -131,12 +131,9 @@ export function repairOtherChoice(keys: RepairedKeys, index: number, vote: Vote)
   });
 }
 
-/** Sets the keys of a lost lease on one node for `leftMs`. Any answer settles what a replaced server has lost. */
+/** Sets the keys of a lost lease on one node for `leftMs`. */
 export function putBack(keys: RepairedKeys, index: number, leftMs: number): void {
-  if (keys.phase !== "lost") return;
-  sendRepair(keys, index, leftMs, ({ outcome }) => {
-    if (outcome === "denied") keys.keyStates.forgetPromise(index);
-  });
+  if (keys.phase === "lost") sendRepair(keys, index, leftMs);
 }
 
 /** Sets the keys on one node for `leftMs`, as long as this process has the lease. */

@@ -218,9 +218,37 @@ it("a holder takes nothing from one that has got the lock first", async () => {
   await setup.restart(0, { isHidden: true });
   setup.occupy([0], 8_000);
   await setup.clock.advance(7_000);
-  expect([setup.values(), setup.listenerCount]).toEqual([["other"], 0]);
-  await finish();
   expect(setup.values()).toEqual(["other"]);
+  await finish();
+  expect([setup.values(), setup.listenerCount]).toEqual([["other"], 0]);
+});
+
+it.each([1, 3])(
+  "on %i servers, the keys come back once when one that has got the lock first has left",
+  async (count) => {
+    const setup = new CheckedSetup(count);
+    const all = setup.nodes.map((_, index) => index);
+    const { lease, finish } = await setup.startWork();
+    for (const index of all) await setup.restart(index, { isHidden: true });
+    setup.occupy(all, 20_000);
+    await setup.clock.advance(21_100);
+    expect(setup.values()).toEqual(all.map(() => lease.token));
+    setup.delete(...all);
+    await setup.clock.advance(10_000);
+    expect([setup.values(), setup.listenerCount]).toEqual([all.map(() => null), 0]);
+    await finish();
+  },
+);
+
+it("the keys of a lease from acquire wait for another holder only until the deadline", async () => {
+  const setup = new CheckedSetup();
+  const lease = await setup.run(setup.redlock().acquire("a"));
+  await setup.restart(0, { isHidden: true });
+  setup.occupy([0], 11_000);
+  await setup.clock.advance(10_000);
+  expect([lease.isHeld(), setup.listenerCount]).toEqual([false, 0]);
+  await setup.clock.advance(3_000);
+  expect(setup.values()).toEqual([null]);
 });
 
 it("a repair that has failed is repeated", async () => {
