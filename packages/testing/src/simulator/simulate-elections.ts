@@ -7,7 +7,7 @@ import type { RedlockClass } from "./network/scripts.ts";
 import { Chance } from "./random.ts";
 import { type SimulationResult, simulate } from "./simulate.ts";
 import { LeadershipTracker } from "./tracking/leadership-tracker.ts";
-import { drawSettings, type Traits } from "./traits.ts";
+import { drawServerCheck, drawSettings, type Traits } from "./traits.ts";
 
 /** Options of {@link simulateElections}. */
 export interface ElectionSimulationOptions {
@@ -37,7 +37,7 @@ const WEIGHTS: FaultWeights = {
 };
 
 /** The invariants of elections. The other checks only apply to locks. */
-const INVARIANTS = ["office", "term", "vacancy", "progress", "error"];
+const INVARIANTS = ["office", "term", "vacancy", "progress", "lost keys", "loss", "error"];
 
 /** A leader renews this many times within `renewDeadlineMs`, which is two thirds of its lease by default. */
 const RETRIES = 5;
@@ -75,6 +75,7 @@ export async function simulateElections(
     faults,
     Redlock: options.Redlock,
     options: { fencing: true },
+    traits: { checksServers: drawServerCheck(seed) },
     program: (client) => stand(client, Class, leadershipTracker, endMs),
   });
   const selected = selectInvariants(result, INVARIANTS);
@@ -117,6 +118,7 @@ async function lead(
 ): Promise<void> {
   const { chance, settings } = client;
   const term = leadershipTracker.begin(client, leadership.term);
+  client.checker.followLeader(client.process, election.name);
   const resignsMs = client.nowMs + settings.ttlMs * chance.pick([1, 4, Infinity, Infinity]);
   while (!leadership.signal.aborted) {
     leadershipTracker.believe(term);

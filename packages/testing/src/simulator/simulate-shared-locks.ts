@@ -7,12 +7,14 @@ import {
   useWeightedSemaphore,
 } from "./clients/shared-locks.ts";
 import type { SimulatedClient } from "./clients/simulated-client.ts";
+import { addOutages } from "./faults/draw-outages.ts";
 import { drawPlan, type FaultWeights, GUARDED_WEIGHTS, planEndMs } from "./faults/draw-plan.ts";
 import type { Fault } from "./faults/fault.ts";
 import type { RedlockClass } from "./network/scripts.ts";
 import { Chance } from "./random.ts";
 import { type SimulationResult, simulate } from "./simulate.ts";
 import { SharingTracker } from "./tracking/sharing-tracker.ts";
+import { drawServerCheck } from "./traits.ts";
 
 /** Options of {@link simulateSharedLocks}. */
 export interface SharedLockSimulationOptions {
@@ -54,6 +56,8 @@ const INVARIANTS = [
   "vacancy",
   "progress",
   "keys",
+  "lost keys",
+  "loss",
   "error",
 ];
 
@@ -117,6 +121,7 @@ export async function simulateSharedLocks(
       ...(restartGuard && { restartGuard, fencing: false }),
     },
     traits: {
+      checksServers: drawServerCheck(seed),
       link: {
         leastDelayMs: 0.2,
         typicalDelayMs: chance.pick([0.3, 1, 2]),
@@ -143,7 +148,7 @@ function planFor(
   losesData: boolean,
 ): readonly Fault[] {
   const count = chance.whole(4, 12);
-  if (losesData) return drawPlan(chance, frame, count, GUARDED_WEIGHTS);
+  if (losesData) return addOutages(chance, frame, drawPlan(chance, frame, count, GUARDED_WEIGHTS));
   return drawPlan(chance, frame, count, WEIGHTS).map((fault) =>
     fault.kind === "crash-node" ? { ...fault, survives: "all" } : fault,
   );
@@ -172,6 +177,8 @@ async function useOnce(
       tracker.check(client);
       if (chance.odds(0.2)) await lease.extend().catch(expectDocumented(client));
     }
+    // Work may go on after a loss.
+    if (lease.signal.aborted && chance.odds(0.5)) await client.sleep(chance.uniform() * TTL_MS);
     // Some are forgotten, and expire.
     if (!autoExtend && chance.odds(0.1)) return;
     await tracker.release(holder, client);

@@ -3,6 +3,7 @@ import type { SimulatedClient } from "./clients/simulated-client.ts";
 import type { Section } from "./clients/workload.ts";
 import { type Drain, drainByTurns } from "./drain.ts";
 import { checkKind, checkPlan } from "./faults/check-plan.ts";
+import { addOutages } from "./faults/draw-outages.ts";
 import { drawPlan, drawWeights, type FaultWeights, GUARDED_WEIGHTS } from "./faults/draw-plan.ts";
 import type { Fault } from "./faults/fault.ts";
 import type { HistoryEntry, Violation } from "./history.ts";
@@ -11,7 +12,10 @@ import { drawGuard } from "./nodes/restart-guard.ts";
 import { Chance } from "./random.ts";
 import type { ClientSettings } from "./settings.ts";
 import { Simulation } from "./simulation.ts";
-import { drawSettings, type Traits } from "./traits.ts";
+import { drawServerCheck, drawSettings, type Traits } from "./traits.ts";
+
+/** The share of the seeds with the server check in which most nodes are replaced together. */
+const OUTAGE_SEEDS = 0.6;
 
 /** Options of {@link simulate}. */
 export interface SimulationOptions {
@@ -115,7 +119,8 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
   const isUsual = !options.program && options.excusesLostData === undefined && !drawsOwn(options);
   const restartGuard = isUsual ? drawGuard(new Chance(seed, "restart guard"), drawn) : undefined;
   const settings = { ...drawn.settings, restartGuard, ...settingsIn(options.options) };
-  const traits: Traits = { ...drawn, ...options.traits, settings: asUsed(settings) };
+  const checksServers = hasUsualClients(options) && drawServerCheck(seed);
+  const traits: Traits = { ...drawn, checksServers, ...options.traits, settings: asUsed(settings) };
   const plan = planFor(options, traits);
   checkPlan(plan, traits);
   const simulation = new Simulation({
@@ -148,7 +153,8 @@ export async function simulate(options: SimulationOptions): Promise<SimulationRe
 const drawsOwn = ({ faults }: SimulationOptions): boolean =>
   (faults as FaultsToDraw | undefined)?.weights !== undefined;
 
-function planFor({ seed, faults = {} }: SimulationOptions, traits: Traits): readonly Fault[] {
+function planFor(options: SimulationOptions, traits: Traits): readonly Fault[] {
+  const { seed, faults = {} } = options;
   if (Array.isArray(faults)) return faults;
   const chance = new Chance(seed, "plan");
   const { nodes, clients, settings } = traits;
@@ -158,8 +164,19 @@ function planFor({ seed, faults = {} }: SimulationOptions, traits: Traits): read
   } = faults as FaultsToDraw;
   for (const kind of Object.keys(weights)) checkKind(kind);
   const { ttlMs } = settings;
-  return drawPlan(chance, { nodes, clients, ttlMs, horizonMs: ttlMs * 6 }, count, weights);
+  const frame = { nodes, clients, ttlMs, horizonMs: ttlMs * 6 };
+  const plan = drawPlan(chance, frame, count, weights);
+  const hasOutages = traits.checksServers && leavesAllToSeed(options) && chance.odds(OUTAGE_SEEDS);
+  return hasOutages ? addOutages(chance, frame, plan) : plan;
 }
+
+/** Whether the seed decides all that the clients do. Other work or options can set bounds that the checks do not know. */
+const hasUsualClients = ({ section, program, options }: SimulationOptions): boolean =>
+  !section && !program && !options;
+
+/** Whether the caller has no faults, work or checks of its own, which an outage with lost data could break. */
+const leavesAllToSeed = (options: SimulationOptions): boolean =>
+  hasUsualClients(options) && !options.faults && options.excusesLostData !== false;
 
 /** Like the core, limits the timeout of a node. */
 const asUsed = (settings: ClientSettings): ClientSettings => ({

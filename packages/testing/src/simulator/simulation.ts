@@ -85,6 +85,10 @@ export class Simulation implements Victims, Surroundings {
     return this.#parts.section;
   }
 
+  get checksServers(): boolean {
+    return this.#parts.traits.checksServers === true;
+  }
+
   isStopping(): boolean {
     return this.#stopping;
   }

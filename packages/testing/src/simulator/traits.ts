@@ -17,6 +17,13 @@ export interface Traits {
   /** Whether nodes publish releases. Messages may be lost, repeated or wrong. */
   readonly tells: boolean;
   /**
+   * Whether connections notice a restart or failover, as the adapters for ioredis and node-redis do. Holders then put
+   * their keys back. The pause of these adapters is not simulated.
+   *
+   * @defaultValue false with `section`, `program` or `options`, and otherwise true for half of the seeds
+   */
+  readonly checksServers?: boolean | undefined;
+  /**
    * With fencing, how much wall clocks differ: not at all, by less than a lease, or by any time on clients, or also on
    * nodes.
    */
@@ -71,6 +78,10 @@ export function drawSettings(
     skew: fencing.weighted({ none: 3, near: 3, clients: 3, all: 1 }),
   };
 }
+
+/** Draws whether the connections of a seed notice that a server was replaced. */
+export const drawServerCheck = (seed: number): boolean =>
+  new Chance(seed, "server check").odds(0.5);
 
 /**
  * Draws how fast a client's clocks run. With drift, slow client clocks use half of the allowed difference. With fencing

@@ -9,6 +9,7 @@ import type { CommandChecker } from "./command-checker.ts";
 import type { Fencing } from "./fencing.ts";
 import type { LeakedKeyChecker } from "./leaked-key-checker.ts";
 import type { LeaseTerms } from "./lease-terms.ts";
+import type { LostKeys } from "./lost-keys.ts";
 import type { Renewals } from "./renewals.ts";
 
 /** The trackers that are informed about executions. */
@@ -19,6 +20,7 @@ export interface ExecutionParts {
   readonly ownership: OwnershipTracker;
   readonly renewals: Renewals;
   readonly leakedKeys: LeakedKeyChecker;
+  readonly lostKeys: LostKeys;
   readonly terms: LeaseTerms;
   readonly fencing: Fencing;
   readonly commands: CommandChecker;
@@ -51,6 +53,7 @@ export class Executions implements NodeWitness {
     if (kind === "check" && attempt?.releasedOn.get(node)?.from === message.from)
       attempt.overtaken.add(message);
     world.log(node.id, message.unasked ? `${kind} again` : kind, token, shown(reply));
+    this.#parts.lostKeys.executed(node, message, reply);
     const cause = this.#findCause(message, attempt);
     for (const key of keys) this.#look(node, key, message, cause);
     fencing.executed(node, message, reply, attempt);

@@ -145,11 +145,12 @@ export class FinalChecks {
 
   #expectNothing(when: string): void {
     const { world, clients } = this.#parts;
-    for (const { id, process, listeners } of clients.everybody) {
+    for (const { id, process, listeners, watchers } of clients.everybody) {
       if (process.state === "ended") continue;
       const { timers } = process.clock;
       if (timers > 0) world.violate("leftover", `${id} has ${timers} timers ${when}`);
       if (listeners > 0) world.violate("leftover", `${id} has ${listeners} listeners ${when}`);
+      if (watchers > 0) world.violate("lost keys", `${id} still watches ${watchers} nodes ${when}`);
     }
   }
 }

@@ -48,7 +48,7 @@ export class LeakedKeyChecker {
    */
   #allowedUntilMs(attempt: Attempt, node: SimulatedNode, presence: Presence): number | undefined {
     const { owner } = attempt;
-    const overMs = Math.max(attempt.overMs ?? Infinity, attempt.workUntilMs);
+    const overMs = Math.max(attempt.overMs ?? Infinity, attempt.workUntilMs, attempt.keptUntilMs);
     if (overMs === Infinity || owner.endedMs !== Infinity) return undefined;
     // A suspected node that has not answered the holder gets no repeated release until it answers again.
     const mayBeSilent = !attempt.answered.has(node) || attempt.isHandedOver;

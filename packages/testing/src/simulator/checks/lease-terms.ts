@@ -10,6 +10,8 @@ import type { World } from "../world.ts";
 export interface Terms {
   readonly ttlMs: number;
   readonly autoExtend: boolean;
+  /** Whether Redlatch runs the work, as in `using`. */
+  readonly runsWork: boolean;
   /** Whether `maxHoldMs` counts from the last call of `extend`, as it does if `acquire` extends by default. */
   readonly postponesLimit: boolean;
   readonly minHoldMs: number;
@@ -30,17 +32,32 @@ export class LeaseTerms {
     this.#settings = settings;
   }
 
-  /** An extension is sent. `asked`: the holder has called `extend`. `adds`: possibly with `addMs`. */
-  extends(attempt: Attempt, message: Message, asked: boolean, adds: boolean): void {
-    // The text of an unknown script belongs to a round that is known already.
-    if (message.isResent) return;
+  /**
+   * Returns whether an extension may only ask for the keys after news of another server. Its TTL must then not make the
+   * lease longer.
+   *
+   * @param deadlineMs - That of the lease, by the monotonic clock.
+   */
+  mayConfirm({ startedMs, owner }: Attempt, message: Message, deadlineMs: number): boolean {
+    if (owner.lastNoticeMs < startedMs) return false;
+    const validityMs = commandTtlMs(message) * (1 - this.#settings.driftFactor);
+    return validityMs <= Math.max(0, deadlineMs - owner.clock.monotonicNowMs()) + 1;
+  }
+
+  /**
+   * An extension is sent.
+   *
+   * @param asked - Whether the holder has called `extend`.
+   * @param mayPass - Whether later extensions may go on with an earlier TTL, as after `addMs`.
+   */
+  extends(attempt: Attempt, message: Message, asked: boolean, mayPass: boolean): void {
     const ttlMs = commandTtlMs(message);
     const { lastingTtlsMs } = attempt;
     if (!asked && lastingTtlsMs.size > 0 && !lastingTtlsMs.has(ttlMs)) {
       const lasting = [...lastingTtlsMs].join(" or ");
       this.#violate(attempt, `is extended to ${ttlMs} ms, ${lasting} ms were requested last`);
     }
-    if (!adds) lastingTtlsMs.clear();
+    if (!mayPass) lastingTtlsMs.clear();
     lastingTtlsMs.add(ttlMs);
     attempt.askedTtlMs = ttlMs;
     const { terms, owner } = attempt;
@@ -51,6 +68,8 @@ export class LeaseTerms {
       attempt.holdLimitMs = Math.max(attempt.holdLimitMs, limitMs);
     }
     if (asked) return;
+    if (!terms.autoExtend)
+      this.#violate(attempt, "is extended, although nobody has asked for that");
     // An extension that has begun may still repair keys and ask again.
     if (heldMs > attempt.holdLimitMs + 2.6 * this.#settings.nodeTimeoutMs + 1) {
       this.#violate(

@@ -81,6 +81,7 @@ export class Clients {
       checker,
       process,
       redlock,
+      links,
       settings,
       autoExtend: options.autoExtend,
       chance,

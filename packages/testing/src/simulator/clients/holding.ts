@@ -32,6 +32,7 @@ export class Holding {
     const kind = typeof by === "object" ? "extend by" : "extend";
     const boundMs = (++this.#extensions + 1) * 3 * settings.nodeTimeoutMs;
     const operation = checker.operations.start(kind, process, this.#belief.keys, boundMs);
+    if (typeof by === "number") checker.tenures.asks(process, this.lease, by);
     try {
       await this.lease.extend(by);
       checker.extended(operation, this.#belief);

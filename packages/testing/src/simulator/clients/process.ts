@@ -26,6 +26,8 @@ export class Process implements Turns {
   #lastStillEndMs = 0;
   /** When its wall clock was last set, in true time. */
   lastJumpMs: number = -Infinity;
+  /** When one of its connections last found another server, in true time. */
+  lastNoticeMs: number = -Infinity;
   #endedMs = Infinity;
   /** When it began, by its monotonic clock. */
   readonly startedMs: number;

@@ -2,6 +2,9 @@ import type { Lease, NamedLock, PermitOptions, ReadWriteLock, Semaphore } from "
 import type { Chance } from "../random.ts";
 import type { SimulatedClient } from "./simulated-client.ts";
 
+/** The name of the lock that the clients share. */
+export const SHARED_NAME = "shared";
+
 /** What a reader takes of a lock: so little that any number of readers fits. */
 const READER_PART = 1e-6;
 
@@ -29,7 +32,7 @@ export function useSemaphore(
   Class: typeof Semaphore,
   permits: number,
 ): SharedLock & { readonly semaphore: Semaphore } {
-  const semaphore = new Class(redlock, "shared", permits);
+  const semaphore = new Class(redlock, SHARED_NAME, permits);
   return {
     semaphore,
     choose: () => ({ lock: semaphore, part: 1 / permits }),
@@ -93,7 +96,7 @@ export function useReadWriteLock(
   { redlock }: SimulatedClient,
   Class: typeof ReadWriteLock,
 ): SharedLock {
-  const lock = new Class(redlock, "shared");
+  const lock = new Class(redlock, SHARED_NAME);
   return {
     choose: (chance) =>
       chance.odds(0.6) ? { lock: lock.read, part: READER_PART } : { lock: lock.write, part: 1 },

@@ -7,6 +7,8 @@ import type { SimulatedClient } from "./simulated-client.ts";
 export interface Surroundings {
   readonly resources: readonly string[];
   readonly nodes: readonly unknown[];
+  /** Whether the keys of a lost lease can come back. The work then does what decides how long they stay. */
+  readonly checksServers: boolean;
   /** Whether no more acquisitions are needed. */
   isStopping(): boolean;
   /** Sends a handle to some client, which restores the lease and uses it. */
@@ -43,7 +45,9 @@ export async function adopt(
 ): Promise<void> {
   try {
     const autoExtend = client.chance.odds(0.3);
-    const holding = await client.restore(handle, { autoExtend });
+    const holding = await client.restore(handle, {
+      autoExtend: chooseAutoExtend(autoExtend, undefined),
+    });
     const outcome = await hold(client, around, holding, autoExtend);
     // Only after its release, because nothing is promised if a handle is restored twice before that.
     if (outcome === "released" && around.deliversAgain()) around.send(handle, client);
@@ -81,10 +85,12 @@ async function actOnce(client: SimulatedClient, around: Surroundings): Promise<v
   const maxHoldMs = chance.odds(0.15) ? settings.ttlMs * chance.between(0.3, 3) : undefined;
   const options = { ttlMs, owner, minHoldMs, maxHoldMs };
   switch (chance.weighted({ using: 3, acquire: 5, tryAcquire: 2 })) {
-    case "using":
-      return client.using(resource, { ...options, waitMs }, (holding) =>
+    case "using": {
+      const autoExtend = around.checksServers && chance.odds(0.2) ? false : undefined;
+      return client.using(resource, { ...options, waitMs, autoExtend }, (holding) =>
         workUnder(client, around, holding),
       );
+    }
     case "acquire": {
       const isExtended = chance.odds(0.2);
       const autoExtend = chooseAutoExtend(isExtended, ttlMs);
@@ -148,8 +154,19 @@ async function workUnder(
   const { chance, settings } = client;
   for (let steps = Number(chance.weighted({ 1: 4, 2: 3, 4: 2 })); steps > 0; steps--) {
     await client.sleep(chance.uniform() ** 2 * settings.ttlMs * (chance.odds(0.1) ? 2 : 0.5));
-    if (!holding.isHeld()) return;
+    if (!holding.isHeld()) return around.checksServers ? goOnAfterLoss(client, holding) : undefined;
     if (chance.odds(0.4)) await extend(client, holding);
+  }
+}
+
+/** Most work cannot be stopped, so it goes on without its lease. It may even try to extend that. */
+async function goOnAfterLoss(client: SimulatedClient, holding: Holding): Promise<void> {
+  const { chance, settings } = client;
+  for (let steps = chance.whole(0, 3); steps > 0; steps--) {
+    await client.sleep(chance.uniform() * settings.ttlMs * 1.5);
+    // A true answer is a violation.
+    holding.isHeld();
+    if (chance.odds(0.2)) await holding.extend().catch((error) => expected(client, error));
   }
 }
 

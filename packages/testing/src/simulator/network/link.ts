@@ -1,4 +1,5 @@
 import type { Command, RedisNode, SendOptions } from "@redlatch/core";
+import type { ReplacementListener, ServerCheck } from "@redlatch/core/internal";
 import type { NodeReply } from "../../redis/memory-node.ts";
 import type { Process } from "../clients/process.ts";
 import type { Disturbance, Fate, MessageKind } from "../faults/fault.ts";
@@ -10,6 +11,7 @@ import type { World } from "../world.ts";
 import { Answer } from "./answer.ts";
 import { type Message, parseCommand } from "./message.ts";
 import type { Scripts } from "./scripts.ts";
+import { ServerWatch } from "./server-watch.ts";
 
 /** How a connection behaves without faults. */
 export interface LinkSettings {
@@ -53,6 +55,8 @@ export class Link implements RedisNode {
   readonly name: string;
   readonly ordered?: boolean;
   readonly subscribe?: NonNullable<RedisNode["subscribe"]>;
+  readonly watchServer?: (listener: ReplacementListener) => () => void;
+  readonly #serverWatch: ServerWatch | undefined;
   readonly #wire: Wire;
   readonly #wiring: Wiring;
   readonly #process: Process;
@@ -71,7 +75,7 @@ export class Link implements RedisNode {
     process: Process,
     node: SimulatedNode,
     wire: Wire,
-    { link, tells }: Pick<Traits, "link" | "tells">,
+    { link, tells, checksServers, settings }: Traits,
     chance: Chance,
   ) {
     this.#wire = wire;
@@ -86,6 +90,16 @@ export class Link implements RedisNode {
     }
     this.#chance = chance;
     this.#sent = { acquire: 0, extend: 0, release: 0, look: 0, check: 0, other: 0 };
+    if (checksServers) {
+      const watch = this.#createWatch(settings.ttlMs);
+      this.#serverWatch = watch;
+      this.watchServer = (listener) => watch.watch(listener);
+    }
+  }
+
+  /** The number of listeners that wait for another server. */
+  get listeners(): number {
+    return this.#serverWatch?.listeners ?? 0;
   }
 
   send(command: Command, options: SendOptions): Promise<unknown> {
@@ -96,7 +110,9 @@ export class Link implements RedisNode {
       const fate = this.#drawFate(kind);
       const answer = new Answer(resolve, reject);
       if (this.#linkSettings.honoursAbort) answer.endWith(options.signal);
-      const message = this.#message(command, kind, fate, answer);
+      // The published types lack this member.
+      const { serverCheck } = options as { readonly serverCheck?: ServerCheck };
+      const message = this.#message(command, kind, fate, answer, serverCheck);
       this.#wiring.witness.sent(message, this.#node);
       if (fate.loseRequest) return this.#lose(message, "request", answer);
       const arrivesMs = this.#arrival(world.nowMs + this.#delayMs() + (fate.delayRequestMs ?? 0));
@@ -110,32 +126,62 @@ export class Link implements RedisNode {
     });
   }
 
-  #message(command: Command, kind: MessageKind, fate: Fate, answer: Answer): Message {
-    const { world, witness } = this.#wiring;
+  #createWatch(ttlMs: number): ServerWatch {
+    const { world } = this.#wiring;
+    const longestMs = ttlMs * this.#chance.pick([0.02, 0.1, 0.1, 0.5, Infinity]);
+    return new ServerWatch(world, this.#process, this.#node, {
+      works: () =>
+        this.#node.state === "up" && !this.#blocks("requests") && !this.#blocks("replies"),
+      reconnectMs: () => this.#delayMs() + longestMs * this.#chance.between(0.1, 1),
+      onNotice: () => {
+        world.log(this.#process.id, "finds another server behind", this.name);
+        this.#process.lastNoticeMs = world.nowMs;
+      },
+    });
+  }
+
+  #message(
+    command: Command,
+    kind: MessageKind,
+    fate: Fate,
+    answer: Answer,
+    serverCheck: ServerCheck | undefined,
+  ): Message {
+    const { world, witness, scripts } = this.#wiring;
     const message: Message = {
       kind,
+      upkeep: scripts.upkeep.get(command[1] as string),
+      readsServer: serverCheck?.lostKeys !== undefined,
+      asksForNewLock: (serverCheck?.pauseMs ?? 0) > 0,
       command,
-      ...parseCommand(command, this.#wiring.scripts),
+      ...parseCommand(command, scripts),
       from: this.#process.id,
       sentAtMs: world.nowMs,
-      isResent:
-        command[0] === "EVAL" &&
-        command.slice(2).join() === this.#unknown &&
-        world.nowMs === this.#unknownMs,
+      isResent: this.#takeResend(command),
       unasked: false,
       ordered: this.ordered === true,
       executed: (reply) => {
         if (fate.loseReply || this.#blocks("replies")) return this.#lose(message, "reply", answer);
         const replyArrivesMs = this.#replyAt(fate.delayReplyMs ?? 0);
         this.#wiring.lastReplyMs = Math.max(this.#wiring.lastReplyMs, replyArrivesMs);
-        world.at(replyArrivesMs, () => this.#settle(message, answer, reply));
+        const { run } = this.#node;
+        const read = (): NodeReply => this.#checkServer(reply, run, serverCheck);
+        world.at(replyArrivesMs, () => this.#settle(message, answer, read));
       },
       refused: (error) => {
         witness.troubled(message, this.#node);
-        world.at(world.nowMs + this.#delayMs(), () => this.#settle(message, answer, error));
+        world.at(world.nowMs + this.#delayMs(), () => this.#settle(message, answer, () => error));
       },
     };
     return message;
+  }
+
+  /** Returns whether a command repeats one whose script the node did not know. Behind the text, it has only the hash. */
+  #takeResend(command: Command): boolean {
+    const isInTime = this.#wiring.world.nowMs === this.#unknownMs;
+    if (!isInTime || command.slice(2).join() !== this.#unknown) return false;
+    this.#unknown = undefined;
+    return true;
   }
 
   /** Messages may be lost, arrive twice, or arrive without a release. */
@@ -176,13 +222,25 @@ export class Link implements RedisNode {
     if (!this.#chance.odds(this.#linkSettings.rejects)) return;
     const error = new Error(`read ECONNRESET ${this.name}`);
     world.at(world.nowMs + this.#chance.between(1, 100), () =>
-      this.#settle(message, answer, error),
+      this.#settle(message, answer, () => error),
     );
   }
 
-  #settle(message: Message, answer: Answer, reply: NodeReply): void {
+  /** Does what an adapter with the server check does with a reply of this run of the server. */
+  #checkServer(reply: NodeReply, run: number, serverCheck: ServerCheck | undefined): NodeReply {
+    const watch = this.#serverWatch;
+    if (!watch) return reply;
+    if (watch.isOver(run)) return new Error(`read ECONNRESET ${this.name}`);
+    watch.noteRun(run);
+    if (serverCheck?.lostKeys && !(reply instanceof Error)) watch.answer(serverCheck.lostKeys);
+    return reply;
+  }
+
+  /** @param read - Returns the reply, in the turn in which the process gets it. */
+  #settle(message: Message, answer: Answer, read: () => NodeReply): void {
     this.#process.deliver(() => {
       if (!answer.isOpen) return;
+      const reply = read();
       if (reply instanceof Error && /NOSCRIPT/.test(reply.message)) {
         this.#unknown = message.command.slice(2).join();
         this.#unknownMs = this.#wiring.world.nowMs;
@@ -209,7 +267,7 @@ export class Link implements RedisNode {
     return drawn;
   }
 
-  #blocks(way: "replies"): boolean {
+  #blocks(way: "requests" | "replies"): boolean {
     for (const { blocks } of this.#wire.impairments)
       if (blocks === "both" || blocks === way) return true;
     return false;

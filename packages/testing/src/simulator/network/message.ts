@@ -1,11 +1,17 @@
 import type { NodeReply } from "../../redis/memory-node.ts";
 import type { MessageKind } from "../faults/fault.ts";
 import { isMarker } from "../nodes/restart-guard.ts";
-import type { Scripts } from "./scripts.ts";
+import type { Scripts, Upkeep } from "./scripts.ts";
 
 /** A command on its way to a node. */
 export interface Message {
   readonly kind: MessageKind;
+  /** What it does for the keys of a lease. Unlike `kind`, this tells a repair from an acquisition, and knows readers. */
+  readonly upkeep: Upkeep | undefined;
+  /** Whether the core asks the adapter if the server was replaced. */
+  readonly readsServer: boolean;
+  /** Whether an adapter would refuse it for a while after a restart. */
+  readonly asksForNewLock: boolean;
   readonly command: readonly string[];
   /** The keys of the locks. */
   readonly keys: readonly string[];
@@ -17,7 +23,7 @@ export interface Message {
   /** The process that has sent it. */
   readonly from: string;
   readonly sentAtMs: number;
-  /** Whether it brings the text of a script that the node did not know. */
+  /** Whether it repeats a command whose script the node did not know. */
   readonly isResent: boolean;
   /** Whether it is a duplicate, whose answer nobody expects. */
   readonly unasked: boolean;

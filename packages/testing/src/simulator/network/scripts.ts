@@ -1,4 +1,4 @@
-import type { RedisNode, Redlock } from "@redlatch/core";
+import { type Lease, ReadWriteLock, type RedisNode, type Redlock } from "@redlatch/core";
 import { type MemoryNode, memoryNode } from "../../redis/memory-node.ts";
 import { sha1Hex } from "../../redis/sha1.ts";
 import type { MessageKind } from "../faults/fault.ts";
@@ -6,10 +6,14 @@ import type { MessageKind } from "../faults/fault.ts";
 /** The class that is simulated: that of the core, or of a changed build. */
 export type RedlockClass = typeof Redlock;
 
+/** The commands with which a holder keeps its keys. */
+export type Upkeep = "extension" | "repair";
+
 /** The scripts of a build of the core. */
 export interface Scripts {
   /** By text and by SHA-1. */
   readonly kinds: ReadonlyMap<string, MessageKind>;
+  readonly upkeep: ReadonlyMap<string, Upkeep>;
   readonly texts: readonly string[];
   /** Scripts by which the restart guard asks an abstaining node about its marker. */
   readonly examining: ReadonlySet<string>;
@@ -85,5 +89,43 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
 
   const texts = [...kinds.keys()];
   for (const text of texts) kinds.set(sha1Hex(text), kinds.get(text) as MessageKind);
-  return { kinds, texts, examining };
+  const upkeep = new Map([
+    ...(await learnUpkeep(Redlock, (redlock) => redlock.acquire("lesson"))),
+    ...(await learnUpkeep(Redlock, (redlock) =>
+      new ReadWriteLock(redlock, "lesson").read.acquire(),
+    )),
+  ]);
+  return { kinds, upkeep, texts, examining };
+}
+
+/** Extends a lease whose keys one node has lost. The first script after that is the extension, and the second the repair. */
+async function learnUpkeep(
+  Redlock: RedlockClass,
+  acquire: (redlock: Redlock) => Promise<Lease>,
+): Promise<Map<string, Upkeep>> {
+  const texts = new Set<string>();
+  const forgetful = memoryNode();
+  const connect = (memory: MemoryNode): RedisNode => ({
+    name: memory.name,
+    async send(command) {
+      if (command[0] !== "EVAL") throw new Error("NOSCRIPT");
+      texts.add(command[1] as string);
+      return memory.execute(command);
+    },
+  });
+  const nodes = [memoryNode(), memoryNode(), forgetful].map(connect);
+  const redlock = new Redlock(nodes, { ttlMs: HOUR_MS, onNodeListMismatch: "ignore" });
+  const lease = await acquire(redlock);
+  forgetful.flush();
+  texts.clear();
+  await lease.extend();
+  await lease.extend();
+  const [extension = "", repair = ""] = texts;
+  await redlock.close({ graceMs: 0 });
+  return new Map([
+    [extension, "extension"],
+    [sha1Hex(extension), "extension"],
+    // A repair is always sent with its text.
+    [repair, "repair"],
+  ]);
 }

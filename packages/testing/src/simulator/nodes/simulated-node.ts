@@ -30,6 +30,8 @@ export class SimulatedNode {
   readonly #witness: NodeWitness;
   #state: "up" | "hung" | "down" = "up";
   #refusesKeys = false;
+  #run = 0;
+  readonly #replacementListeners: (() => void)[] = [];
   #waiting: Message[] = [];
   readonly #subscribers = new Map<string, Set<() => boolean>>();
 
@@ -60,6 +62,15 @@ export class SimulatedNode {
   /** Whether it answers, but sets no keys. */
   get refusesKeys(): boolean {
     return this.#refusesKeys;
+  }
+
+  /** How often a restart or failover has replaced its server. */
+  get run(): number {
+    return this.#run;
+  }
+
+  onReplacement(listener: () => void): void {
+    this.#replacementListeners.push(listener);
   }
 
   /** A command has arrived. */
@@ -115,6 +126,7 @@ export class SimulatedNode {
       this.memory.restart({ persistence: survived === "all" ? "all" : "none" });
       if (typeof survived !== "string") this.memory.restoreSnapshot(survived);
     });
+    this.#beginRun();
   }
 
   /** Lets a replica take over behind the same address, and then the node again, which has not restarted. */
@@ -122,6 +134,7 @@ export class SimulatedNode {
     if (this.#state !== "up") return;
     this.#world.log(this.id, "fails over, and back with older keys");
     this.#suffer(() => this.memory.failOver(replica));
+    this.#beginRun();
   }
 
   flush(): void {
@@ -148,6 +161,11 @@ export class SimulatedNode {
   runAt(rate: number): void {
     this.#world.log(this.id, "clock runs at", rate);
     this.#suffer(() => this.clock.runAt(rate));
+  }
+
+  #beginRun(): void {
+    this.#run++;
+    for (const listener of this.#replacementListeners) listener();
   }
 
   #suffer(disaster: () => void): void {

@@ -24,6 +24,8 @@ interface Extension {
   readonly sentMs: number;
   /** Until when answers count. The round ends before the lease does. */
   readonly endsMs: number;
+  /** Whether it may only ask for the keys, because a server was replaced. */
+  readonly mayConfirm: boolean;
   readonly asked: Set<SimulatedNode>;
   /** Nodes that have reported in time that the keys have no or another token. */
   readonly denied: Set<SimulatedNode>;
@@ -127,6 +129,8 @@ export interface Attempt {
   overMs: number | undefined;
   /** When the work of `using` has returned or released, and Infinity before that. A lost lease keeps its keys so long. */
   workUntilMs: number;
+  /** Until when the holder of a lost lease may keep its keys, because they may have gone with a server. */
+  keptUntilMs: number;
   /** Until when a release keeps its keys (minHoldMs). */
   standsUntilMs: number;
   /** The client to which it belongs. A hand-over changes it. */
@@ -201,6 +205,7 @@ export class Attempts {
       undo: new Map(),
       overMs: message.sentAtMs + limitMs,
       workUntilMs: 0,
+      keptUntilMs: 0,
       standsUntilMs: 0,
       owner: process,
     };

@@ -1,4 +1,5 @@
 import type { Lease } from "@redlatch/core";
+import { SHARED_NAME } from "../clients/shared-locks.ts";
 import type { SimulatedClient } from "../clients/simulated-client.ts";
 import { type Belief, describeBelief } from "./belief.ts";
 
@@ -47,6 +48,7 @@ export class SharingTracker {
    */
   begin(client: SimulatedClient, lease: Lease, part: number, keys: readonly string[]): Holder {
     const belief = client.checker.ownership.adopt(client.process, lease, keys);
+    client.checker.follow(client.process, lease, [SHARED_NAME]);
     const holder: Holder = { belief, part, releasedMs: Infinity };
     lease.signal.addEventListener("abort", () => {
       holder.releasedMs = Math.min(holder.releasedMs, client.nowMs);
@@ -64,6 +66,7 @@ export class SharingTracker {
     const wasTaken = !this.#hasRoom(client.nowMs);
     holder.releasedMs = client.nowMs;
     client.log("no longer shares", lease.token);
+    client.checker.tenures.ends(client.process, lease, "the release");
     await lease.release();
     if (wasTaken) this.#takenMs = Math.max(this.#takenMs, client.nowMs);
   }

@@ -16,7 +16,7 @@ describe.each([
     seed,
     nodes,
     options: { ttlMs: TTL_MS, nodeTimeoutMs: 250, retryDelayMs: 100, retryJitter: 0.5 },
-    traits: { tells: true, link: { ...LINK, typicalDelayMs: 0.5, ordered } },
+    traits: { tells: true, checksServers: true, link: { ...LINK, typicalDelayMs: 0.5, ordered } },
   });
 
   it("a lease lasts while a changing majority that keeps its data answers", async () => {
