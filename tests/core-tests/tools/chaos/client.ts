@@ -4,8 +4,11 @@ import { isRedlockError, type Lease, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { Redis } from "ioredis";
 import { Chance } from "../../../../packages/testing/src/simulator/random.ts";
-import type { ClientReport, Told } from "./messages.ts";
-import { connectOverlapDetector } from "./overlap-detector-connection.ts";
+import { type ClientReport, RESOURCES, type Told } from "./messages.ts";
+import {
+  connectOverlapDetector,
+  type OverlapDetectorConnection,
+} from "./overlap-detector-connection.ts";
 import { Stalls } from "./stalls.ts";
 
 const told = JSON.parse(process.argv[2] as string) as Told;
@@ -14,10 +17,18 @@ const { ttlMs, nodeTimeoutMs } = told;
 const MARGIN_MS = 50;
 /** How long a lease lasts, counted from the beginning of its round (driftFactor 0.01). */
 const VALIDITY_MS = ttlMs - Math.ceil(ttlMs * 0.01) - 2;
-const RESOURCES = [["ledger"], ["ledger"], ["stock"], ["ledger", "stock"]];
+/** Work that ignores its signal lasts longer than the pause after a restart, and sometimes until the next restart. */
+const UNSTOPPABLE_MS = [3_000, 7_000] as const;
+/** For how long a new process makes calls. */
+const NEWCOMER_CALLS_MS = 500;
 
 const chance = new Chance(told.seed);
 const stalls = new Stalls();
+const earlyDetector = told.isNewcomer
+  ? await connectOverlapDetector(told.detectorPort, told.client)
+  : undefined;
+await earlyDetector?.started;
+const startedMs = Date.now();
 const connections = told.urls.map((url) => new Redis(url));
 await Promise.all(connections.map((client) => client.ping()));
 const nodes = connections.map((client, index) =>
@@ -33,10 +44,13 @@ const redlock = new Redlock(nodes, {
 // The run makes nodes fail on purpose. Without a listener the core would warn of them on the console, where any output
 // counts as a failure.
 redlock.on("nodeFailed", () => {});
-// A process can only notice the restart of a server that it has known before.
-await redlock.using(`ready-${told.client}`, { waitMs: 30_000, onLost: "return" }, () => {});
-// By connecting, the client reports that it is ready.
-const detector = await connectOverlapDetector(told.detectorPort);
+const detector = earlyDetector ?? (await meetServers());
+
+async function meetServers(): Promise<OverlapDetectorConnection> {
+  // A process can only notice the restart of a server that it has known before.
+  await redlock.using(`ready-${told.client}`, { waitMs: 30_000, onLost: "return" }, () => {});
+  return connectOverlapDetector(told.detectorPort, told.client);
+}
 
 const refused: Record<string, number> = {};
 const releases: Record<string, number> = {};
@@ -59,32 +73,41 @@ async function timed<Value>(boundMs: number, call: () => Promise<Value>): Promis
   }
 }
 
-async function visit(lease: Lease, resources: readonly string[]): Promise<void> {
+/** Counts a new lease, and returns when its round began. */
+function noteLease(lease: Lease, waitedMs: number): number {
+  const roundMs = lease.deadline - VALIDITY_MS;
+  detector.acquired({ roundMs, acquiredMs: Date.now() });
+  total.acquisitions++;
+  total.longestWaitMs = Math.max(total.longestWaitMs, waitedMs);
+  return roundMs;
+}
+
+function enter(lease: Lease, askedMs: number, { isUnstoppable = false } = {}): Promise<number> {
+  const { token, resources, deadline: deadlineMs } = lease;
+  const held = lease.isHeld();
+  return detector.enter({ token, resources, startedMs, askedMs, deadlineMs, held, isUnstoppable });
+}
+
+async function visit(lease: Lease, askedMs: number): Promise<void> {
   let lostMs: number | undefined;
   const onLost = () => {
     lostMs = Date.now();
   };
   lease.signal.addEventListener("abort", onLost, { once: true });
   const untilMs = performance.now() + chance.whole(1, chance.pick(told.stayLimitsMs));
-  const { token, deadline } = lease;
-  const entry = await detector.enter({
-    token,
-    resources,
-    deadlineMs: deadline,
-    held: lease.isHeld(),
-  });
+  const entry = await enter(lease, askedMs);
   while (performance.now() < untilMs && lease.remainingMs() > MARGIN_MS) await sleep(5);
   lease.signal.removeEventListener("abort", onLost);
   await detector.leave(entry, { deadlineMs: lease.deadline, held: lease.isHeld(), lostMs });
 }
 
-async function useLease(lease: Lease, resources: readonly string[]): Promise<void> {
+async function useLease(lease: Lease, askedMs: number): Promise<void> {
   for (let visits = chance.whole(1, 3); visits > 0; visits--) {
     if (chance.uniform() < 0.15) await sleep(chance.whole(0, ttlMs / 2));
     if (lease.isHeld() && lease.remainingMs() <= MARGIN_MS) return;
     // Called right before entering, so that a paused process notices the loss of its lease.
     lease.assertHeld();
-    await visit(lease, resources);
+    await visit(lease, askedMs);
   }
 }
 
@@ -96,11 +119,9 @@ async function waitForTurn(): Promise<void> {
     // Faults make leases lost, which `useLease` checks. A warning would count as a failure.
     redlock.acquire(resources, { waitMs, autoExtend, onLost: "return" }),
   );
-  detector.acquired({ roundMs: lease.deadline - VALIDITY_MS, acquiredMs: Date.now() });
-  total.acquisitions++;
-  total.longestWaitMs = Math.max(total.longestWaitMs, waitedMs);
+  const askedMs = noteLease(lease, waitedMs);
   try {
-    await useLease(lease, resources);
+    await useLease(lease, askedMs);
   } finally {
     // Now and then a lease is not released, so that its keys have to expire.
     if (autoExtend || chance.uniform() > 0.03) {
@@ -110,11 +131,33 @@ async function waitForTurn(): Promise<void> {
   }
 }
 
+/** Runs work under `using`. */
+async function runWork(work: (lease: Lease, askedMs: number) => Promise<void>): Promise<void> {
+  const waitMs = chance.pick(told.waitsMs);
+  const startMs = performance.now();
+  await redlock.using(chance.pick(RESOURCES), { waitMs, autoExtend: true }, (lease) =>
+    work(lease, noteLease(lease, performance.now() - startMs)),
+  );
+}
+
+/** Stays whatever happens to its lease, like a query or an upload that no signal can stop. */
+async function ignoreSignal(lease: Lease, askedMs: number): Promise<void> {
+  const untilMs = performance.now() + chance.whole(...UNSTOPPABLE_MS);
+  const entry = await enter(lease, askedMs, { isUnstoppable: true });
+  while (performance.now() < untilMs && !detector.stopping) await sleep(5);
+  await detector.leave(entry, { deadlineMs: lease.deadline, held: lease.isHeld() });
+}
+
+function enterUnchecked(token: string, deadlineMs: number): Promise<number> {
+  const times = { startedMs, askedMs: Date.now(), deadlineMs };
+  return detector.enter({ token, resources: ["ledger"], held: true, ...times });
+}
+
 /** Enters without a lock. */
 async function trespass(): Promise<void> {
   const token = `trespasser-${told.client}-${chance.uniform()}`;
   const deadlineMs = Date.now() + ttlMs;
-  const entry = await detector.enter({ token, resources: ["ledger"], deadlineMs, held: true });
+  const entry = await enterUnchecked(token, deadlineMs);
   await sleep(20);
   await detector.leave(entry, { deadlineMs, held: true });
 }
@@ -123,16 +166,21 @@ async function trespass(): Promise<void> {
 async function overstay(): Promise<void> {
   const { token } = await redlock.acquire("ledger", { waitMs: 3_000, autoExtend: false });
   const deadlineMs = Date.now() + 4 * ttlMs;
-  const visit = { token, resources: ["ledger"], deadlineMs, held: true };
-  const entry = await detector.enter(visit);
+  const entry = await enterUnchecked(token, deadlineMs);
   while (Date.now() < deadlineMs && !detector.stopping) await sleep(20);
   await detector.leave(entry, { deadlineMs, held: true });
 }
 
-const turn = { "no-lease": trespass, overstays: overstay }[told.broken as string] ?? waitForTurn;
+function turn(): Promise<void> {
+  if (told.broken === "no-lease") return trespass();
+  if (told.broken === "overstays") return overstay();
+  if (told.isNewcomer) return runWork(visit);
+  return chance.uniform() < told.unstoppableShare ? runWork(ignoreSignal) : waitForTurn();
+}
 
 async function work(): Promise<void> {
-  while (!detector.stopping) {
+  const untilMs = told.isNewcomer ? performance.now() + NEWCOMER_CALLS_MS : Infinity;
+  while (!detector.stopping && performance.now() < untilMs) {
     await turn().catch((error) => {
       if (isRedlockError(error)) count(refused, error.code);
       else unexpected.push(String(error?.stack ?? error));

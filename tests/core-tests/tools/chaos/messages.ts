@@ -1,3 +1,6 @@
+/** Each call asks for one of these. */
+export const RESOURCES = [["ledger"], ["ledger"], ["stock"], ["ledger", "stock"]];
+
 /** How a client breaks the rules, to check that the run notices it. */
 export type Broken = "no-lease" | "overstays";
 
@@ -13,6 +16,10 @@ export interface Told {
   readonly stayLimitsMs: readonly number[];
   /** Each call has one of these as its `waitMs`. */
   readonly waitsMs: readonly number[];
+  /** The share of calls whose work ignores its signal. */
+  readonly unstoppableShare: number;
+  /** Whether it connects to the servers only when it is told to, and exits after a few calls. */
+  readonly isNewcomer: boolean;
   readonly seed: number;
   readonly broken?: Broken | undefined;
   readonly restartGuard?: false | undefined;
@@ -22,8 +29,14 @@ export interface Told {
 export interface Visit {
   readonly token: string;
   readonly resources: readonly string[];
+  /** When its process began to connect to the servers. */
+  readonly startedMs: number;
+  /** When the round began that has won the lease. */
+  readonly askedMs: number;
   readonly deadlineMs: number;
   readonly held: boolean;
+  /** Whether the stay goes on after the loss of the lease. */
+  readonly isUnstoppable?: boolean;
 }
 
 /** Sent when a holder leaves: until when it believed in its lease. */
@@ -45,6 +58,7 @@ export interface Won {
  * ID.
  */
 export type ToDetector =
+  | { readonly type: "ready"; readonly client: number }
   | ({ readonly type: "enter"; readonly id: number } & Visit)
   | ({ readonly type: "leave"; readonly id: number; readonly entry: number } & Leaving)
   | ({ readonly type: "acquired" } & Won);
@@ -52,6 +66,7 @@ export type ToDetector =
 /** The overlap detector's messages to a client. */
 export type FromDetector =
   | { readonly type: "done"; readonly id: number }
+  | { readonly type: "start" }
   | { readonly type: "stop" };
 
 /** The result of a client process, which it prints as one line of JSON. */

@@ -1,10 +1,8 @@
 import type { Leaving, Visit } from "./messages.ts";
 
-/** A stay in the resource. It ends when the holder leaves or no longer believes in its lease. */
-export interface Stay {
+/** A stay in the resource. It ends when the holder leaves or, unless it is unstoppable, no longer believes in its lease. */
+export interface Stay extends Omit<Visit, "deadlineMs" | "held"> {
   readonly client: number;
-  readonly token: string;
-  readonly resources: readonly string[];
   readonly fromMs: number;
   readonly untilMs: number;
 }
@@ -17,11 +15,13 @@ export interface Overlap {
 type OpenStay = Omit<Stay, "untilMs"> & { readonly deadlineMs: number };
 
 /**
- * Finds stays that overlap although both holders believed that their leases were valid. Each stay is checked when it is
- * over, because only then its holder has reported all extensions.
+ * Finds stays that overlap. Each stay is checked when it is over, because only then its holder has reported all
+ * extensions.
  */
 export class Occupancy {
   readonly overlaps: Overlap[] = [];
+  /** The stays that are over. */
+  readonly stays: Stay[] = [];
   entries = 0;
   /** Entries after the deadline, because the process was paused between its check and the entry. */
   late = 0;
@@ -31,12 +31,11 @@ export class Occupancy {
   #over: Stay[] = [];
 
   enter(client: number, entry: number, visit: Visit, nowMs: number): void {
-    const { token, resources, deadlineMs, held } = visit;
+    const { held, ...rest } = visit;
     this.entries++;
     if (!held) this.unheld++;
-    if (deadlineMs <= nowMs) this.late++;
-    const stay = { client, token, resources, deadlineMs, fromMs: nowMs };
-    this.#open.set(`${client}/${entry}`, stay);
+    if (visit.deadlineMs <= nowMs) this.late++;
+    this.#open.set(`${client}/${entry}`, { ...rest, client, fromMs: nowMs });
   }
 
   leave(client: number, entry: number, leaving: Leaving, nowMs: number): void {
@@ -44,7 +43,8 @@ export class Occupancy {
     if (!stay) throw new Error(`client ${client} leaves ${entry}, which it never entered`);
     this.#open.delete(`${client}/${entry}`);
     const { deadlineMs, lostMs = Infinity } = leaving;
-    this.#judge({ ...stay, untilMs: Math.min(nowMs, deadlineMs, lostMs) });
+    const untilMs = stay.isUnstoppable ? nowMs : Math.min(nowMs, deadlineMs, lostMs);
+    this.#judge({ ...stay, untilMs });
   }
 
   /** Ends the stays that nobody has left, at their deadlines. */
@@ -56,6 +56,7 @@ export class Occupancy {
   }
 
   #judge(stay: Stay): void {
+    this.stays.push(stay);
     for (const other of this.#over) {
       const forMs = overlapMs(stay, other);
       if (forMs > 0) this.overlaps.push({ stays: [other, stay], forMs });

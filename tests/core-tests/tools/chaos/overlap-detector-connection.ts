@@ -5,6 +5,8 @@ import type { FromDetector, Leaving, ToDetector, Visit, Won } from "./messages.t
 
 /** A client's connection to the resource. */
 export interface OverlapDetectorConnection {
+  /** Resolves when a new process may connect to the servers. */
+  readonly started: Promise<void>;
   /** Whether the run is over. */
   readonly stopping: boolean;
   /** Resolves with the number of the entry when it is recorded. */
@@ -14,14 +16,23 @@ export interface OverlapDetectorConnection {
   end(): void;
 }
 
-export async function connectOverlapDetector(port: number): Promise<OverlapDetectorConnection> {
+/** Connects, and reports that the client is ready. */
+export async function connectOverlapDetector(
+  port: number,
+  client: number,
+): Promise<OverlapDetectorConnection> {
   const socket = createConnection({ host: "127.0.0.1", port, noDelay: true });
   await once(socket, "connect");
   const waiting = new Map<number, () => void>();
   let ids = 0;
   let stopping = false;
+  let start: () => void;
+  const started = new Promise<void>((resolve) => {
+    start = resolve;
+  });
   onMessage<FromDetector>(socket, (message) => {
     if (message.type === "stop") stopping = true;
+    else if (message.type === "start") start();
     else waiting.get(message.id)?.();
   });
   const send = (message: ToDetector) => socket.write(`${JSON.stringify(message)}\n`);
@@ -36,7 +47,9 @@ export async function connectOverlapDetector(port: number): Promise<OverlapDetec
       send(make(id));
     });
   };
+  send({ type: "ready", client });
   return {
+    started,
     get stopping() {
       return stopping;
     },

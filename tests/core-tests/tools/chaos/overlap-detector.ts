@@ -9,8 +9,9 @@ export interface OverlapDetector {
   readonly port: number;
   readonly occupancy: Occupancy;
   readonly won: readonly Won[];
-  /** The number of clients that have connected. */
-  readonly clients: number;
+  isReady(client: number): boolean;
+  /** Tells a new process to connect to the servers. */
+  tellToStart(client: number): void;
   /** Tells all clients to finish. */
   tellToStop(): void;
   close(): Promise<void>;
@@ -24,12 +25,25 @@ export async function startOverlapDetector(): Promise<OverlapDetector> {
   const occupancy = new Occupancy();
   const won: Won[] = [];
   const sockets = new Set<Socket>();
-  let clients = 0;
+  const ready = new Map<number, Socket>();
   const server = createServer({ noDelay: true }, (socket) => {
-    const client = clients++;
+    let client: number;
     sockets.add(socket);
     socket.on("error", () => {});
-    onMessage<ToDetector>(socket, (message) => record(occupancy, won, client, socket, message));
+    onMessage<ToDetector>(socket, (message) => {
+      if (message.type === "ready") {
+        client = message.client;
+        ready.set(client, socket);
+      } else if (message.type === "acquired") {
+        won.push({ roundMs: message.roundMs, acquiredMs: message.acquiredMs });
+      } else if (message.type === "enter") {
+        occupancy.enter(client, message.id, message, Date.now());
+        say(socket, { type: "done", id: message.id });
+      } else {
+        occupancy.leave(client, message.entry, message, Date.now());
+        say(socket, { type: "done", id: message.id });
+      }
+    });
   });
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -37,30 +51,13 @@ export async function startOverlapDetector(): Promise<OverlapDetector> {
     port: (server.address() as AddressInfo).port,
     occupancy,
     won,
-    get clients() {
-      return clients;
-    },
+    isReady: (client) => ready.has(client),
+    tellToStart: (client) => say(ready.get(client) as Socket, { type: "start" }),
     tellToStop: () => {
       for (const socket of sockets) say(socket, { type: "stop" });
     },
     close: () => closeAll(server, sockets),
   };
-}
-
-function record(
-  occupancy: Occupancy,
-  won: Won[],
-  client: number,
-  socket: Socket,
-  message: ToDetector,
-): void {
-  if (message.type === "acquired") {
-    won.push({ roundMs: message.roundMs, acquiredMs: message.acquiredMs });
-    return;
-  }
-  if (message.type === "enter") occupancy.enter(client, message.id, message, Date.now());
-  else occupancy.leave(client, message.entry, message, Date.now());
-  say(socket, { type: "done", id: message.id });
 }
 
 const say = (socket: Socket, message: FromDetector): void => {

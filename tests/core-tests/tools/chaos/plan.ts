@@ -22,6 +22,18 @@ export type Step = { readonly startMs: number; readonly endMs: number } & (
   | { readonly what: "outage"; readonly faults: readonly NodeFault[] }
 );
 
+/** A restart of the only server. */
+export interface PlannedRestart {
+  /** The time for new locks before it. After an earlier restart, it begins when {@link NEWCOMERS_WITHIN_MS} is over. */
+  readonly afterMs: number;
+  readonly downMs: number;
+  /** How long after the restart each new client process starts. */
+  readonly newcomerDelaysMs: readonly number[];
+}
+
+/** The next restart waits until this long after the last one. By then, the pause is over and all new processes run. */
+export const NEWCOMERS_WITHIN_MS = 3_000;
+
 export interface PlanSize {
   readonly servers: number;
   readonly clients: number;
@@ -78,16 +90,21 @@ export function drawPlan(seed: number, size: PlanSize): readonly Step[] {
  */
 export function drawRestarts(
   seed: number,
-  { clients, durationMs, ttlMs }: PlanSize,
-): readonly Step[] {
+  { durationMs, ttlMs }: Pick<PlanSize, "durationMs" | "ttlMs">,
+): readonly PlannedRestart[] {
   const chance = new Chance(seed);
-  const steps: Step[] = [];
-  const fault = { kind: "restart", server: 0, clients: everybody(clients), strength: 0 } as const;
-  for (let startMs = 1_000; ; ) {
-    const endMs = startMs + chance.whole(0, chance.pick([50, 50, 50, 2 * ttlMs]));
-    if (endMs > durationMs) return steps;
-    steps.push({ what: "node", startMs, endMs, fault });
-    startMs = endMs + chance.whole(ttlMs, 2 * ttlMs);
+  const restarts: PlannedRestart[] = [];
+  for (let atMs = 0; ; ) {
+    const afterMs = chance.whole(1_000, 2_500);
+    const downMs = chance.whole(0, chance.pick([50, 50, 50, 2 * ttlMs]));
+    // One process races the keys, or comes soon after them. The other one finds out whether they stay.
+    const newcomerDelaysMs = [
+      chance.whole(0, chance.pick([100, 500, 1_000])),
+      chance.whole(1_000, NEWCOMERS_WITHIN_MS),
+    ];
+    atMs += afterMs + downMs + NEWCOMERS_WITHIN_MS;
+    if (atMs > durationMs) return restarts;
+    restarts.push({ afterMs, downMs, newcomerDelaysMs });
   }
 }
 

@@ -12,7 +12,16 @@ export interface ChaosReport {
   readonly entries: number;
   readonly late: number;
   readonly unheld: number;
+  /** The overlaps that fail the run. */
   readonly overlaps: readonly Overlap[];
+  /** The overlaps with a process that asked before the keys were back. */
+  readonly excused: readonly Overlap[];
+  /** The number of stays whose work ignored its signal. */
+  readonly unstoppable: number;
+  /** The number of processes that started after a restart. */
+  readonly newcomers: number;
+  /** How long after a restart keys were seen to be back, for each time that they were. */
+  readonly returnsMs: readonly number[];
   /** The number of leases that were acquired while no majority could be reached. */
   readonly wonInOutages: number;
   readonly outages: number;
@@ -61,7 +70,14 @@ export function summarize(report: ChaosReport): string {
     `faults: ${total} (${formatValue(faults)})`,
     `refused: ${formatValue(sum(clients.map(({ refused }) => refused)))}; releases: ${formatValue(sum(clients.map(({ releases }) => releases)))}`,
     `longest wait ${ms(longestMs)}, longest excess of a timeout ${ms(overrunMs)}, ${report.late} entries came after their deadline, ${report.outages} outages, ${report.orphans.length} orphan keys`,
+    ...(report.newcomers > 0 ? [summarizeLostData(report)] : []),
   ].join("\n");
+}
+
+function summarizeLostData({ excused, unstoppable, newcomers, returnsMs }: ChaosReport): string {
+  const medianMs = returnsMs.toSorted((a, b) => a - b)[returnsMs.length >> 1];
+  const median = medianMs === undefined ? "" : `, after a median of ${ms(medianMs)}`;
+  return `${excused.length} excused overlaps, ${newcomers} new processes, ${unstoppable} stays ignored their signal, keys came back ${returnsMs.length} times${median}`;
 }
 
 const countAcquisitions = ({ clients }: ChaosReport): number =>

@@ -6,16 +6,17 @@ import {
   type ScriptProcess,
   spawnScript,
   startServers,
-  type TcpProxy,
   tcpProxy,
 } from "@redlatch/test-servers";
 import { LINE_TTL_MS } from "../../../../packages/core/src/lua/scripts.generated.ts";
+import { isExcused, listReturnsMs, type Restart } from "./excuses.ts";
 import { type Injected, inject, type Targets, wakeAll } from "./faults.ts";
 import { onMessage } from "./lines.ts";
 import type { Broken, ClientReport, Told } from "./messages.ts";
 import { type OverlapDetector, startOverlapDetector } from "./overlap-detector.ts";
 import { drawPlan, drawRestarts } from "./plan.ts";
 import type { ChaosReport } from "./report.ts";
+import { injectRestarts, type Newcomer } from "./restarts.ts";
 
 export interface ChaosWish {
   readonly seed: number;
@@ -24,7 +25,7 @@ export interface ChaosWish {
   readonly broken?: Broken;
   /** @defaultValue "faults" */
   readonly scenario?: keyof typeof SCENARIOS;
-  /** Turns off the clients' pause after a restart. */
+  /** Keeps the clients from pausing, and from putting their keys back, after a restart. */
   readonly restartGuard?: false | undefined;
 }
 
@@ -35,6 +36,7 @@ const NODE_TIMEOUT_MS = 200;
 /** Each process compiles the sources first, which takes a while on a busy machine. */
 const CLIENTS_START_WITHIN_MS = 60_000;
 const CLIENTS_END_WITHIN_MS = 30_000;
+const NEWCOMER_STAY_LIMITS_MS = [50, 500];
 const SECOND = 1_000;
 
 const SCENARIOS = {
@@ -42,19 +44,19 @@ const SCENARIOS = {
     serverCount: 5,
     // A killed server loses no data. Without a restart guard, a client that is cut off may not notice a loss in time.
     persistence: "aof-always",
-    draw: drawPlan,
     stayLimitsMs: [5, 5, 50, TTL_MS / 2],
     waitsMs: [0, 200, 1_000, 3_000],
+    unstoppableShare: 0,
     leastLocksPerSecond: 1,
   },
   "lost-data": {
     serverCount: 1,
     persistence: "none",
-    draw: drawRestarts,
     // Only a stay that outlasts a restart can meet a second holder.
     stayLimitsMs: [50, 2 * TTL_MS],
     // A waiting call may sleep until the forgotten lock would have expired.
     waitsMs: [0, 0, 0, 200],
+    unstoppableShare: 0.3,
     leastLocksPerSecond: 0.2,
   },
 } as const;
@@ -66,32 +68,30 @@ const chooseScenario = ({ scenario = "faults" }: ChaosWish) => SCENARIOS[scenari
  * happened.
  */
 export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
-  const durationMs = wish.seconds * SECOND;
-  const { serverCount, persistence, draw } = chooseScenario(wish);
+  const { serverCount, persistence } = chooseScenario(wish);
   await using pool = await startServers(serverCount, { persistence });
   const { servers } = pool;
   const overlapDetector = await startOverlapDetector();
   const links = await Promise.all(
     Array.from({ length: CLIENTS }, () => Promise.all(servers.map((server) => tcpProxy(server)))),
   );
-  const workers = links.map((proxies, client) =>
-    startClient(wish, client, proxies, overlapDetector.port),
-  );
+  const workers: CrewMember[] = [];
+  const addClient = (targets: readonly { url: string }[]): CrewMember => {
+    const urls = targets.map(({ url }) => url);
+    const worker = startClient(wish, workers.length, urls, overlapDetector);
+    workers.push(worker);
+    return worker;
+  };
   try {
-    await Promise.race([
-      pollUntil("every client is ready", () => overlapDetector.clients === CLIENTS, {
-        timeoutMs: CLIENTS_START_WITHIN_MS,
-      }),
-      ...workers.map(({ ended }) => ended.then(failAtOnce)),
-    ]);
-    const clients = workers.map(({ child }) => child);
-    const size = { servers: serverCount, clients: CLIENTS, durationMs, ttlMs: TTL_MS };
-    const plan = wish.broken ? [] : draw(wish.seed, size);
+    await Promise.all(links.map((proxies) => addClient(proxies).loaded));
+    const listTargets = () => ({ servers, links, clients: workers.map(({ child }) => child) });
     const [injected] = await Promise.all([
-      inject(plan, { servers, links, clients }),
-      sleep(durationMs),
+      wish.scenario === "lost-data"
+        ? loseData(wish, servers[0] as RealServer, () => addClient(servers))
+        : injectFaults(wish, listTargets()),
+      sleep(wish.seconds * SECOND),
     ]);
-    await calm({ servers, links, clients });
+    await calm(listTargets());
     overlapDetector.tellToStop();
     const ends = await Promise.all(workers.map(({ ended }) => ended));
     overlapDetector.occupancy.finish(Date.now());
@@ -103,12 +103,33 @@ export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
   }
 }
 
+/** The faults that were applied. `restarts` has only those without data. */
+type Applied = Injected & { readonly restarts: readonly Restart[] };
+
+async function injectFaults(wish: ChaosWish, targets: Targets): Promise<Applied> {
+  const durationMs = wish.seconds * SECOND;
+  const size = { servers: targets.servers.length, clients: CLIENTS, durationMs, ttlMs: TTL_MS };
+  const plan = wish.broken ? [] : drawPlan(wish.seed, size);
+  return { ...(await inject(plan, targets)), restarts: [] };
+}
+
+async function loseData(
+  { seed, seconds }: ChaosWish,
+  server: RealServer,
+  spawnNewcomer: () => Newcomer,
+): Promise<Applied> {
+  const durationMs = seconds * SECOND;
+  const plan = drawRestarts(seed, { durationMs, ttlMs: TTL_MS });
+  const restarts = await injectRestarts(plan, server, spawnNewcomer, sleep(durationMs));
+  return { counts: { restart: restarts.length }, outages: [], restarts };
+}
+
 interface ClientEnd {
   readonly report: ClientReport | undefined;
   readonly complaints: readonly string[];
 }
 
-interface CrewMember {
+interface CrewMember extends Newcomer {
   readonly child: ScriptProcess;
   readonly ended: Promise<ClientEnd>;
 }
@@ -116,20 +137,23 @@ interface CrewMember {
 function startClient(
   wish: ChaosWish,
   client: number,
-  proxies: readonly TcpProxy[],
-  detectorPort: number,
+  urls: readonly string[],
+  detector: OverlapDetector,
 ): CrewMember {
   const { seed, broken, restartGuard } = wish;
-  const { stayLimitsMs, waitsMs } = chooseScenario(wish);
+  const { stayLimitsMs, waitsMs, unstoppableShare } = chooseScenario(wish);
+  const isNewcomer = client >= CLIENTS;
   const told: Told = {
     client,
-    urls: proxies.map(({ url }) => url),
-    detectorPort,
-    tasks: TASKS,
+    urls,
+    detectorPort: detector.port,
+    tasks: isNewcomer ? 1 : TASKS,
     ttlMs: TTL_MS,
     nodeTimeoutMs: NODE_TIMEOUT_MS,
-    stayLimitsMs,
+    stayLimitsMs: isNewcomer ? NEWCOMER_STAY_LIMITS_MS : stayLimitsMs,
     waitsMs,
+    unstoppableShare,
+    isNewcomer,
     seed: seed * CLIENTS + client,
     broken: client === 0 ? broken : undefined,
     restartGuard,
@@ -151,7 +175,12 @@ function startClient(
     ];
     return { report, complaints };
   });
-  return { child, ended };
+  const isReady = () => detector.isReady(client);
+  const loaded = Promise.race([
+    pollUntil(`client ${client} is ready`, isReady, { timeoutMs: CLIENTS_START_WITHIN_MS }),
+    ended.then(failAtOnce),
+  ]);
+  return { child, ended, loaded, start: () => detector.tellToStart(client) };
 }
 
 function failAtOnce({ complaints }: ClientEnd): void {
@@ -193,7 +222,7 @@ async function keysLeft(servers: readonly RealServer[]): Promise<string[]> {
 function createReport(
   wish: ChaosWish,
   { occupancy, won }: OverlapDetector,
-  { counts, outages }: Injected,
+  { counts, outages, restarts }: Applied,
   ends: readonly ClientEnd[],
   orphans: readonly string[],
 ): ChaosReport {
@@ -210,7 +239,11 @@ function createReport(
     entries: occupancy.entries,
     late: occupancy.late,
     unheld: occupancy.unheld,
-    overlaps: occupancy.overlaps,
+    overlaps: occupancy.overlaps.filter((overlap) => !isExcused(overlap, restarts)),
+    excused: occupancy.overlaps.filter((overlap) => isExcused(overlap, restarts)),
+    unstoppable: occupancy.stays.filter(({ isUnstoppable }) => isUnstoppable).length,
+    newcomers: ends.length - CLIENTS,
+    returnsMs: listReturnsMs(occupancy.stays, restarts),
     wonInOutages,
     outages: outages.length,
     orphans,

@@ -1,0 +1,68 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { RealServer } from "@redlatch/test-servers";
+import type { Restart, Sample } from "./excuses.ts";
+import { RESOURCES } from "./messages.ts";
+import { NEWCOMERS_WITHIN_MS, type PlannedRestart } from "./plan.ts";
+
+/** A client process that loads its modules, and connects to no server until it is told to. */
+export interface Newcomer {
+  /** Resolves when it is loaded. */
+  readonly loaded: Promise<unknown>;
+  start(): void;
+}
+
+const NAMES = [...new Set(RESOURCES.flat())];
+const SAMPLE_EVERY_MS = 10;
+
+/**
+ * Restarts the server as planned, and starts new client processes after each restart. A slow machine delays the later
+ * restarts, so that the time between two of them never shrinks.
+ *
+ * @param runEnded - The keys are sampled until it resolves.
+ */
+export async function injectRestarts(
+  plan: readonly PlannedRestart[],
+  server: RealServer,
+  spawnNewcomer: () => Newcomer,
+  runEnded: Promise<unknown>,
+): Promise<Restart[]> {
+  const restarts: Restart[] = [];
+  let samples: Sample[] = [];
+  for (const { afterMs, downMs, newcomerDelaysMs } of plan) {
+    // Loading takes longer than the keys need to come back, so it happens before the restart.
+    const newcomers = newcomerDelaysMs.map((delayMs) => ({ delayMs, ...spawnNewcomer() }));
+    const loading = newcomers.map(({ loaded }) => loaded);
+    await sampleUntil(Promise.all([sleep(afterMs), ...loading]), server, samples);
+    await server.kill();
+    const killedMs = Date.now();
+    await sleep(downMs);
+    await server.restart();
+    samples = [];
+    restarts.push({ killedMs, readyMs: Date.now(), samples });
+    const starting = newcomers.map(({ delayMs, start }) => sleep(delayMs).then(start));
+    await sampleUntil(Promise.all([sleep(NEWCOMERS_WITHIN_MS), ...starting]), server, samples);
+  }
+  await sampleUntil(runEnded, server, samples);
+  return restarts;
+}
+
+async function sampleUntil(
+  end: Promise<unknown>,
+  server: RealServer,
+  samples: Sample[],
+): Promise<void> {
+  const ended = end.then(() => true);
+  do samples.push(await takeSample(server));
+  while (!(await Promise.race([ended, sleep(SAMPLE_EVERY_MS, false)])));
+}
+
+async function takeSample(server: RealServer): Promise<Sample> {
+  const keys = NAMES.map((name) => `lock:${name}`);
+  const values = (await server.command("MGET", ...keys)) as readonly (string | null)[];
+  const tokens = new Map<string, string>();
+  for (const [index, name] of NAMES.entries()) {
+    const token = values[index]?.split(":")[0];
+    if (token !== undefined) tokens.set(name, token);
+  }
+  return { atMs: Date.now(), tokens };
+}
