@@ -1,7 +1,13 @@
 import { hostname } from "node:os";
 import { fileURLToPath } from "node:url";
 import type { Lease, Redlock } from "@redlatch/core";
-import { editText, pollUntil, follow as replicate, startForwarder } from "@redlatch/test-servers";
+import {
+  editText,
+  pollUntil,
+  follow as replicate,
+  startForwarder,
+  tcpProxy,
+} from "@redlatch/test-servers";
 import type { Redis } from "ioredis";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { cutReplicas, startPair, untilReplicated } from "../adapters/masters.ts";
@@ -46,8 +52,10 @@ async function startService(edit: Edit) {
   const target = { host: master.host, port: master.port };
   const address = await startForwarder(target);
   onTestFinished(() => address.stop());
-  const url = `redis://${address.host}:${address.port}`;
-  const [holder, rival] = [await startProcess(url, edit), await startProcess(url, edit)];
+  const holderLink = await tcpProxy(address);
+  onTestFinished(() => holderLink.stop());
+  const holder = await startProcess(holderLink.url, edit);
+  const rival = await startProcess(`redis://${address.host}:${address.port}`, edit);
   const lease = await holder.acquire("job");
   await untilReplicated(master, replica);
 
@@ -56,7 +64,7 @@ async function startService(edit: Edit) {
     await replica.command("REPLICAOF", "NO", "ONE");
     target.port = replica.port;
   }
-  return { master, replica, holder, rival, lease, failOver };
+  return { master, replica, holder, holderLink, rival, lease, failOver };
 }
 
 /** Makes one attempt. Returns "granted", or the error's message. */
@@ -78,9 +86,11 @@ it("the managed example keeps its lease through a failover, names the holder, an
 
 it("the managed example admits a second holder of a lock that the replica had not received", async () => {
   expect(SECTION).toContain("the failover can admit a second holder");
-  const { master, holder, rival, failOver } = await startService(asPrinted);
+  const { master, holder, holderLink, rival, failOver } = await startService(asPrinted);
   await cutReplicas(master);
   const first = await holder.acquire("late");
+  // The rival is at the new master before the holder, which would put its key back.
+  await holderLink.refuse();
   await failOver();
   const second = await rival.acquire("late");
   expect([first.isHeld(), second.isHeld()]).toEqual([true, true]);

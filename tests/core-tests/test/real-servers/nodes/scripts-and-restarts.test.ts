@@ -63,6 +63,8 @@ for (const harness of allAdapters(10_000)) {
         },
         { timeoutMs: 30_000 },
       );
+      // Its keys may have come back.
+      await lost.release();
       const lease = await redlock.acquire("a", { waitMs: 30_000 });
       await lease.extend();
       expect(await lease.release()).toBe("released");

@@ -1,5 +1,11 @@
 import { defineNode, type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
-import { follow, type Persistence, type RealServer, startServers } from "@redlatch/test-servers";
+import {
+  follow,
+  type Persistence,
+  type RealServer,
+  startServers,
+  tcpProxy,
+} from "@redlatch/test-servers";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { connect } from "../harness/ioredis.ts";
 
@@ -15,7 +21,7 @@ async function start(count: number, persistence: Persistence = "none") {
 
 /** A process of its own: its Redlock over new connections. A missing server is out of its reach. */
 function client(
-  servers: readonly (RealServer | undefined)[],
+  servers: readonly ({ readonly url: string } | undefined)[],
   options: RedlockOptions = REFUSE_UNGUARDED,
 ): Redlock {
   const nodes = servers.map((server, index): RedisNode => {
@@ -107,8 +113,10 @@ describe.each(DISASTERS)("$what", ({ persistence, accompany, prepare, strike }) 
     await accompany?.(two);
     if (options.restartGuard) await client([one, two, three], options).trustNodes();
     await prepare?.(two);
-    // An extension would give server 2 its key again.
-    const lease = await client([one, two, undefined], options).acquire("a", { autoExtend: false });
+    // The holder is cut off from server 2 afterwards, because it would put its key back.
+    await using link = await tcpProxy(two);
+    const lease = await client([one, link, undefined], options).acquire("a", { autoExtend: false });
+    await link.refuse();
     const instead = (await strike(two)) ?? two;
     const answer = await attempt(client([undefined, instead, three], options));
     expect(lease.isHeld()).toBe(true);

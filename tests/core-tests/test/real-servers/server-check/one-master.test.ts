@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { behindTwemproxy } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
 import {
@@ -7,8 +6,6 @@ import {
   pollUntil,
   type RealServer,
   startSentinel,
-  startServers,
-  startTwemproxy,
   tcpProxy,
 } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
@@ -16,7 +13,6 @@ import { createClient } from "redis";
 import { describe, it, type TestContext } from "vitest";
 import { type ClientKind, directly, kindsWith } from "../../adapters/client-kinds.ts";
 import { countCalls, untilReplicated } from "../../adapters/masters.ts";
-import { socketNode } from "../../adapters/socket-driver.ts";
 import { listLockWrites, startMonitor } from "./monitor.ts";
 import {
   ask,
@@ -25,18 +21,13 @@ import {
   fillMemory,
   lockOver,
   readInfo,
+  startProxied,
   startServer,
   stopAfter,
+  unordered,
+  untilAnswered,
   useLock,
 } from "./setup.ts";
-
-const unordered: Pick<ClientKind, "kind" | "open"> = {
-  kind: "supervisedNode with ordered: false",
-  open({ via }) {
-    const node = socketNode(`redis://127.0.0.1:${via}`, { ordered: false });
-    return { ready: Promise.resolve(), createNode: () => node, close: async () => node.close() };
-  },
-};
 
 describe.concurrent.each([...kindsWith("server", "pool"), unordered])("$kind", ({ open }) => {
   it("a node pauses after a restart of its server", async (context) => {
@@ -94,7 +85,7 @@ describe.concurrent.each(kindsWith("sentinel"))("$kind", ({ open }) => {
     const redlock = await connect();
     await useLock(redlock);
     await server.command("CLIENT", "KILL", "TYPE", "normal");
-    context.expect(await ask(redlock, "b")).toBe("granted");
+    context.expect(await untilAnswered(() => redlock.tryUsing("b", () => {}))).toBe("granted");
     const usedMs = await useLock(redlock);
     await server.restart();
     await expectPause(context, redlock, { server, usedMs });
@@ -157,19 +148,6 @@ it.concurrent("a master that gets its first replica causes no pause at the next 
 
 describe.concurrent("twemproxy", () => {
   const NAMES = Array.from({ length: 20 }, (_, index) => `${index}-resource`);
-
-  async function startProxied(context: TestContext, count: number) {
-    const { servers } = await stopAfter(context, startServers(count));
-    const twemproxy = await startTwemproxy(servers);
-    const link = await tcpProxy(twemproxy);
-    const greeting = { protocol: 2, enableReadyCheck: false, disableClientInfo: true } as const;
-    const client = new Redis(link.url, greeting);
-    context.onTestFinished(async () => {
-      client.disconnect();
-      await Promise.all([link.stop(), twemproxy.stop()]);
-    });
-    return { servers, link, redlock: lockOver(context, [behindTwemproxy(ioredisNode(client))]) };
-  }
 
   it("twemproxy keeps the connection that reads its server", async (context) => {
     const { servers, redlock } = await startProxied(context, 1);

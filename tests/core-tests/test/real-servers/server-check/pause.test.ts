@@ -28,12 +28,13 @@ import {
   connectAndRestart,
   createNode,
   expectPause,
-  isQuarantined,
+  HOLDERS_FIRST_MS,
+  holdCutOff,
   LONGEST_PAUSE_MS,
-  listVotes,
   lockOver,
   readAnswer,
   readInfo,
+  readRefusal,
   SHORT_TTL_MS,
   startServer,
   startVersion,
@@ -71,13 +72,6 @@ const WAITING_CALLS: Record<string, (redlock: Redlock, work: () => void) => Prom
   "an election": (redlock, work) =>
     new Election(redlock, "a", { leaseMs: SHORT_TTL_MS }).run(work, { once: true }),
 };
-
-/** Returns the error of the first try that the node answers. */
-const readRefusal = (redlock: Redlock) =>
-  pollUntil("a try is refused", async () => {
-    const error = await redlock.tryAcquire("a").catch((error) => error);
-    return listVotes(error).some(isQuarantined) && (error as Error);
-  });
 
 describe.concurrent("the pause", () => {
   it("a pause lasts 10 seconds if the TTL is longer", async (context) => {
@@ -128,15 +122,16 @@ describe.concurrent("the pause", () => {
     const server = await startServer(context);
     const rival = connect(context, server);
     await useLock(rival);
-    const lease = await connect(context, server).acquire("a", { ttlMs: SHORT_TTL_MS });
+    const ttlMs = 2 * HOLDERS_FIRST_MS;
+    const lease = await holdCutOff(context, server, ttlMs);
     await server.restart();
-    await waitForLock(rival, "a");
+    await rival.acquire("a", { ttlMs, waitMs: 30_000 });
     context.expect(lease.isHeld()).toBe(false);
   });
 
   it("with restartGuard: false, a rival gets a forgotten lock while its lease is valid", async (context) => {
     const server = await startServer(context);
-    const lease = await connect(context, server).acquire("a", { ttlMs: 60_000 });
+    const lease = await holdCutOff(context, server, 60_000);
     const { redlock } = await connectAndRestart(context, server, { restartGuard: false });
     context.expect(await ask(redlock, "a")).toBe("granted");
     context.expect(lease.isHeld()).toBe(true);
@@ -148,8 +143,8 @@ describe.concurrent("the pause", () => {
     await redlock.trustNodes();
     await useLock(redlock);
     await server.restart();
-    const [vote] = listVotes(await readRefusal(redlock)).filter(isQuarantined);
-    context.expect(vote?.quarantinedMs).toBeGreaterThan(LONGEST_PAUSE_MS);
+    const { quarantinedMs } = await readRefusal(redlock);
+    context.expect(quarantinedMs).toBeGreaterThan(LONGEST_PAUSE_MS);
     await redlock.trustNodes();
     context.expect(await ask(redlock, "a")).toBe("granted");
   });
@@ -177,9 +172,10 @@ describe.concurrent("the pause", () => {
   it("a second restart begins the pause again", async (context) => {
     const server = await startServer(context);
     const { redlock } = await connectAndRestart(context, server);
-    await waitForLock(redlock, "b");
+    const options = { ttlMs: SHORT_TTL_MS, waitMs: 30_000 };
+    await redlock.using("b", options, () => {});
     const usedMs = performance.now();
-    await waitForLock(redlock, "c");
+    await redlock.using("c", options, () => {});
     await server.restart();
     await expectPause(context, redlock, { server, usedMs });
   });
@@ -235,8 +231,7 @@ describe.concurrent("the pause", () => {
 
   it("a try in a pause throws an error that says why, and for how long", async (context) => {
     const { redlock, usedMs } = await connectAndRestart(context, await startServer(context));
-    const error = await readRefusal(redlock);
-    const { quarantinedMs } = listVotes(error).find(isQuarantined)!;
+    const { error, quarantinedMs } = await readRefusal(redlock);
     context.expect(quarantinedMs).toBeLessThanOrEqual(LONGEST_PAUSE_MS);
     context.expect(quarantinedMs).toBeGreaterThan(usedMs + LONGEST_PAUSE_MS - performance.now());
     context.expect(error.message).toContain(`quarantined for another ${quarantinedMs} ms`);
@@ -286,30 +281,30 @@ describe.concurrent("the pause", () => {
 describe.concurrent("no needless pause", () => {
   it("a restart long ago causes no pause in a process that was idle", async (context) => {
     const { redlock } = await connectAndRestart(context, await startServer(context));
-    await sleep(SHORT_TTL_MS + 500);
+    await sleep(HOLDERS_FIRST_MS + 2_000);
     context.expect(await ask(redlock, "a", { ttlMs: SHORT_TTL_MS })).toBe("granted");
   });
 
-  it("an outage that lasts longer than the TTL is followed by no pause", async (context) => {
+  it("an outage that lasts longer than the pause is followed only by the time for holders", async (context) => {
     const server = await startServer(context);
-    const redlock = connect(context, server, { ttlMs: SHORT_TTL_MS });
+    const redlock = connect(context, server, { ttlMs: 2 * HOLDERS_FIRST_MS });
     await useLock(redlock);
     await server.kill();
-    const answer = ask(redlock, "a");
-    await sleep(SHORT_TTL_MS + 1_000);
+    const refusal = readRefusal(redlock);
+    await sleep(2 * HOLDERS_FIRST_MS + 1_000);
     await server.restart();
-    context.expect(await answer).toBe("granted");
+    context.expect((await refusal).quarantinedMs).toBeLessThanOrEqual(HOLDERS_FIRST_MS);
   });
 
   it("the time for which a server hangs before its restart counts towards the pause", async (context) => {
     const server = await startServer(context);
-    const redlock = connect(context, server, { ttlMs: SHORT_TTL_MS });
+    const redlock = connect(context, server, { ttlMs: 2 * HOLDERS_FIRST_MS });
     await useLock(redlock);
     await server.hang();
-    const answer = ask(redlock, "a");
-    await sleep(SHORT_TTL_MS + 1_000);
+    const refusal = readRefusal(redlock);
+    await sleep(2 * HOLDERS_FIRST_MS + 1_000);
     await server.restart();
-    context.expect(await answer).toBe("granted");
+    context.expect((await refusal).quarantinedMs).toBeLessThanOrEqual(HOLDERS_FIRST_MS);
   });
 
   it("a new process gets its first lock from a server that has just restarted", async (context) => {

@@ -1,7 +1,9 @@
 import {
+  behindTwemproxy,
   type CallOptions,
   type FailedVote,
   isRedlockError,
+  type Lease,
   type RedisNode,
   Redlock,
   type RedlockOptions,
@@ -15,19 +17,32 @@ import {
   type ServerOptions,
   type ServerPool,
   startServers,
+  startTwemproxy,
+  tcpProxy,
 } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import type { TestContext } from "vitest";
-import type { OpenClient } from "../../adapters/client-kinds.ts";
+import type { ClientKind, OpenClient } from "../../adapters/client-kinds.ts";
+import { socketNode } from "../../adapters/socket-driver.ts";
 import { listLockWrites, startMonitor } from "./monitor.ts";
 
 /** The longest pause. A test that looks for a pause, or for its absence, has this much time. */
 export const LONGEST_PAUSE_MS = 10_000;
 /** The TTL of calls that wait for the end of a pause. */
 export const SHORT_TTL_MS = 2_000;
+/** For how long a restarted server grants no new lock after it is ready, so that holders can put their keys back. */
+export const HOLDERS_FIRST_MS = 2_000;
 
 /** The servers besides the default one. */
 export const VERSIONS = ["redis-6", "redis-8", "valkey"] as const;
+
+export const unordered: Pick<ClientKind, "kind" | "open"> = {
+  kind: "supervisedNode with ordered: false",
+  open({ via }) {
+    const node = socketNode(`redis://127.0.0.1:${via}`, { ordered: false });
+    return { ready: Promise.resolve(), createNode: () => node, close: async () => node.close() };
+  },
+};
 
 export async function stopAfter<Pool extends ServerPool>(
   { onTestFinished }: TestContext,
@@ -70,6 +85,16 @@ export function createNode({ onTestFinished }: TestContext, { url }: { url: stri
 export const connect = (context: TestContext, server: { url: string }, options?: RedlockOptions) =>
   lockOver(context, [createNode(context, server)], options);
 
+/** A process that holds a lock and then stays cut off, so that it cannot put its key back. */
+export async function holdCutOff(
+  context: TestContext,
+  server: RealServer,
+  ttlMs: number,
+): Promise<Lease> {
+  await using proxy = await tcpProxy(server);
+  return await connect(context, proxy).acquire("a", { ttlMs });
+}
+
 export async function connectClient(
   context: TestContext,
   client: OpenClient,
@@ -79,6 +104,24 @@ export async function connectClient(
   const node = client.createNode();
   await client.ready;
   return lockOver(context, [node], options);
+}
+
+/** Connects through twemproxy. `link` is the connection between the client and twemproxy. */
+export async function startProxied(context: TestContext, count: number, options?: RedlockOptions) {
+  const { servers } = await stopAfter(context, startServers(count));
+  const twemproxy = await startTwemproxy(servers);
+  const link = await tcpProxy(twemproxy);
+  const greeting = { protocol: 2, enableReadyCheck: false, disableClientInfo: true } as const;
+  const client = new Redis(link.url, greeting);
+  context.onTestFinished(async () => {
+    client.disconnect();
+    await Promise.all([link.stop(), twemproxy.stop()]);
+  });
+  return {
+    servers,
+    link,
+    redlock: lockOver(context, [behindTwemproxy(ioredisNode(client))], options),
+  };
 }
 
 /** Takes and releases a lock. Returns a time at which the server still ran, by `performance.now()`. */
@@ -130,6 +173,14 @@ export const untilAnswered = (call: () => Promise<unknown>): Promise<Answer> =>
 export const ask = (redlock: Redlock, resource: string, options?: CallOptions): Promise<Answer> =>
   untilAnswered(() => redlock.tryAcquire(resource, options));
 
+/** Tries a lock until the node abstains. Returns the error, and the time that it says the pause has left. */
+export const readRefusal = (redlock: Redlock, resource = "a") =>
+  pollUntil("a try is refused", async () => {
+    const error = await redlock.tryAcquire(resource).catch((error) => error);
+    const vote = listVotes(error).find(isQuarantined);
+    return vote && { error: error as Error, quarantinedMs: vote.quarantinedMs };
+  });
+
 /** Waits for a lock with the short TTL. Returns when it was granted, by `performance.now()`. */
 export async function waitForLock(redlock: Redlock, resource: string): Promise<number> {
   await redlock.acquire(resource, { ttlMs: SHORT_TTL_MS, waitMs: 30_000 });
@@ -175,6 +226,9 @@ export async function expectPause(
   const { expect } = context;
   const monitor = await startMonitor(context, server);
   expect(await ask(redlock, resource)).toBe("quarantined");
+  // The time for holders alone would pass the other checks.
+  const { quarantinedMs } = await readRefusal(redlock, resource);
+  expect(performance.now() + quarantinedMs).toBeGreaterThan(usedMs + LONGEST_PAUSE_MS);
   expect(listLockWrites(await monitor.take())).toEqual([]);
   expect(await waitForLock(redlock, resource)).toBeGreaterThan(usedMs + SHORT_TTL_MS);
   expect(listLockWrites(await monitor.take())).not.toEqual([]);

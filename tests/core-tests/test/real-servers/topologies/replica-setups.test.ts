@@ -1,4 +1,4 @@
-import { isRedlockError, type Lease, Redlock } from "@redlatch/core";
+import { type Lease, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
 import {
@@ -33,7 +33,7 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
   }) => {
     const watched = await startSentinel({ hasPassiveReplica: replicas === 2 });
     onTestFinished(() => watched.stop());
-    const { redlocks, close } = connect(watched, minReplicas);
+    const { redlocks, stranded, close } = connect(watched, minReplicas);
     onTestFinished(close);
     const [master, replica, passive] = watched.servers;
     const holders = await Promise.all(redlocks.map(startHolder));
@@ -50,7 +50,10 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
     const short = locks === "stop" ? await acquire(redlocks[0], 15_000) : undefined;
     await untilReplicated(master, replica);
     await cutOff(replica);
-    const late = lateLock === "two holders" ? await acquire(redlocks[0]) : undefined;
+    const late =
+      lateLock === "two holders"
+        ? { following: await acquire(redlocks[0]), stranded: await acquire(stranded) }
+        : undefined;
     if (!late) await expectLocks("stop");
 
     await failOver(watched);
@@ -62,7 +65,10 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
       await rejoin(master, replica);
       await expectLocks("go on");
     }
-    if (late) await expectSecondHolder(late, redlocks[1]);
+    if (late) {
+      await expectKeyBack(late.following, replica);
+      await expectSecondHolder(late.stranded, redlocks[1]);
+    }
     await Promise.all([
       expectExclusive(holders[0] as Holder, redlocks[1]),
       expectExclusive(holders[1] as Holder, redlocks[0]),
@@ -70,8 +76,11 @@ for (const { replicas, minReplicas, locks, lateLock } of SETUPS) {
   });
 }
 
-/** Connects through the Sentinel with each driver. */
-function connect({ sentinel: { host, port } }: WatchedServers, minReplicas: number) {
+/** Connects through the Sentinel with each driver. `stranded` reaches only the first master. */
+function connect(
+  { sentinel: { host, port }, servers: [master] }: WatchedServers,
+  minReplicas: number,
+) {
   const ioredis = new Redis({ name: "main", sentinels: [{ host, port }] });
   const nodeRedis = createSentinel({ name: "main", sentinelRootNodes: [{ host, port }] });
   const options = { minReplicas, timeoutMs: 1_000 };
@@ -80,13 +89,16 @@ function connect({ sentinel: { host, port } }: WatchedServers, minReplicas: numb
     new Redlock([ioredisNode(ioredis, options)], settings),
     new Redlock([nodeRedisNode(nodeRedis, options)], settings),
   ] as const;
+  const direct = new Redis(master.url);
+  const stranded = new Redlock([ioredisNode(direct, options)], settings);
   nodeRedis.connect().catch(() => {});
   const close = async () => {
-    await Promise.all(redlocks.map((redlock) => redlock.close({ graceMs: 0 })));
+    await Promise.all([...redlocks, stranded].map((redlock) => redlock.close({ graceMs: 0 })));
+    direct.disconnect();
     ioredis.disconnect();
     await nodeRedis.destroy();
   };
-  return { redlocks, close };
+  return { redlocks, stranded, close };
 }
 
 /** A process with a lease that outlasts the test. */
@@ -136,17 +148,18 @@ function askMaster(call: () => Promise<unknown>): Promise<"granted" | "too few r
   return pollUntil("the master answers", decide, POLLING);
 }
 
-/** Both believe that they hold the lock, until the first one extends it. */
+/** A holder that cannot reach the new master still believes that it holds the lock. */
 async function expectSecondHolder(first: Lease, rival: Redlock): Promise<void> {
   const second = await rival.acquire(first.resources, { waitMs: POLLING.timeoutMs });
   expect([first.isHeld(), second.isHeld()]).toEqual([true, true]);
-  const isLost = () =>
-    first.extend().then(
-      () => false,
-      (error) => isRedlockError(error, "LEASE_LOST"),
-    );
-  await pollUntil("the loss is noticed", isLost, POLLING);
-  expect(first.signal.aborted).toBe(true);
+}
+
+/** A holder that reaches the new master in time loses its lease, but keeps others out. */
+async function expectKeyBack(lease: Lease, master: RealServer): Promise<void> {
+  const hasKey = async () =>
+    (await master.command("GET", `lock:${lease.resources[0]}`)) === lease.token;
+  await pollUntil("the key is back", hasKey, POLLING);
+  expect(lease.signal.reason).toMatchObject({ code: "LEASE_LOST" });
 }
 
 /** The new master refuses others until the lease is released. */
