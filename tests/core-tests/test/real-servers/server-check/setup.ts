@@ -143,13 +143,13 @@ export async function connectAndRestart(
   return { redlock, usedMs };
 }
 
-export const isQuarantined = (vote: Vote): vote is FailedVote & { quarantinedMs: number } =>
+const isQuarantined = (vote: Vote): vote is FailedVote & { quarantinedMs: number } =>
   "quarantinedMs" in vote;
 
 const isFull = (vote: Vote): boolean =>
   vote.outcome === "failed" && vote.cause.message.includes("OOM the server is nearly full");
 
-export const listVotes = (error: unknown): readonly Vote[] =>
+const listVotes = (error: unknown): readonly Vote[] =>
   isRedlockError(error, "QUORUM_UNREACHABLE") ? error.votes : [];
 
 export type Answer = "granted" | "held" | "quarantined" | "full";
