@@ -5,6 +5,7 @@ import { ELECTING } from "./rules/electing.ts";
 import { EXTENDING } from "./rules/extending.ts";
 import { FENCING } from "./rules/fencing.ts";
 import { LOSING } from "./rules/losing.ts";
+import { LOST_KEYS } from "./rules/lost-keys.ts";
 import { RESTART_GUARD } from "./rules/restart-guard.ts";
 import { RESULTS } from "./rules/results.ts";
 import { SHARING } from "./rules/sharing.ts";
@@ -18,6 +19,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...EXTENDING,
   ...FENCING,
   ...LOSING,
+  ...LOST_KEYS,
   ...RESTART_GUARD,
   ...RESULTS,
   ...SHARING,

@@ -118,7 +118,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     // A lost or expired lease is released on all nodes, also on those where its keys were repaired.
     name: "the release of a lost lease",
     violates: ["leftover"],
-    where: "BaseLease.#endAsLost",
+    where: "BaseLease.handleLostKeys",
     anchor: "if ($keepsKeys)",
     replacement: "if (true)",
   },

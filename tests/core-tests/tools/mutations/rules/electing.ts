@@ -25,7 +25,7 @@ export const ELECTING: readonly Mutation[] = [
     name: "leading on although the lease seems lost",
     world: "elections",
     violates: ["office"],
-    where: "BaseLease.#endAsLost",
+    where: "BaseLease.handleLostKeys",
     anchor: "if ($keepsKeys)",
     replacement: "if (false)",
   },

@@ -71,7 +71,7 @@ export const FENCING: readonly Mutation[] = [
     // A repair raises the node's fence to the lease's token.
     name: "the fencing token in a repair",
     violates: ["fencing"],
-    where: "repairNode",
+    where: "sendRepair",
     anchor: "$keys, ttlMs)",
     replacement: "{ value: $keys.value, fence: undefined }, ttlMs)",
   },

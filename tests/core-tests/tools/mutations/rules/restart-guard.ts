@@ -28,6 +28,8 @@ export const RESTART_GUARD: readonly Mutation[] = [
   {
     // If the marker is missing, the node abstains, because it may have forgotten locks.
     name: "the restart guard without a marker",
+    // Holders that put their keys back can keep the second one out.
+    conditions: { traits: { checksServers: false } },
     violates: ["exclusion"],
     where: "lua/include/restart-guard.lua",
     anchor: "stored:sub(#prefix + 1) or -1",

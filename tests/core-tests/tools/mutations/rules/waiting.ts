@@ -96,6 +96,7 @@ export const WAITING: readonly Mutation[] = [
   {
     // A task that waits for several resources does not block tasks that want only some of them.
     name: "passing a task that waits for more",
+    conditions: { clients: 1, faults: [], traits: { tasks: 6, resources: ["a", "b", "c"] } },
     violates: ["queue"],
     where: "findPredecessor",
     anchor: "|| $earlier.$isWithin($entry)",
