@@ -77,7 +77,7 @@ export class Supervisor {
   }
 
   /** Call it when the user's client has a socket, but may have to wait until the server has loaded its data. */
-  openIfRestarted(): void {
+  openIfServerIsKnown(): void {
     if (this.#servers.key !== undefined) this.open();
   }
 

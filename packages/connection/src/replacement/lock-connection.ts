@@ -33,8 +33,8 @@ interface Listeners {
 }
 
 /**
- * Decides which connection carries the lock commands. Commands drive everything: they open the connection, check an idle
- * one, and replace one that is silent or leads to an old primary. The client's reconnect delay plays no part.
+ * Decides which connection carries the lock commands. It polls nothing itself: commands open the connection, check an
+ * idle one, and replace one that is silent or leads to an old primary. The client's reconnect delay plays no part.
  */
 export class LockConnection {
   readonly #waiting = new WaitingCommands();

@@ -185,7 +185,7 @@ export class CheckedServer implements Contact {
     return reading;
   }
 
-  /** Reads until the server is ready, because only that shows when the time of the holders begins. */
+  /** Reads until the server is ready, because `HOLDERS_FIRST_MS` counts from then. */
   #followLoading(): void {
     this.#history.noteLoading();
     this.#cancelRepeat?.();

@@ -97,8 +97,8 @@ export interface RedlockEvents {
 
 /**
  * The result of a release. `released`: a majority deleted the lease's keys. `expired`: the lock was already free or
- * held by somebody else. `unreachable`: too many nodes timed out or failed; the release continues in the background
- * until the keys expire.
+ * held by somebody else, or a server had lost it. `unreachable`: too many nodes timed out or failed; the release
+ * continues in the background until the keys expire.
  */
 export type ReleaseOutcome = "released" | "expired" | "unreachable";
 

@@ -155,7 +155,7 @@ export abstract class BaseLease implements ExtendedLease {
 
   #endAsLost(loss: Loss, keys: KeysAtLoss): void {
     this.end("lost");
-    // Before the signal aborts, because its listeners may acquire the lock again.
+    // Before the signal aborts, because its listeners may release the lease, or acquire the lock again.
     this.handleLostKeys(keys);
     this.notice.report(loss);
     this.afterLoss();

@@ -1,14 +1,22 @@
 import { majorityAnswer, quorumSize } from "../base/tally.ts";
 import { laterBy, laterDeadline, remainingMs } from "../base/validity.ts";
-import type { VotesByNode } from "../base/vote.ts";
 import type { Claim } from "../quorum/claim.ts";
 import { putBack } from "../quorum/repair.ts";
+import type { Round } from "../quorum/round.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
 import { EXTEND_AT, RETRY_AT } from "./extender.ts";
 
-/** The delay after a round that has not found the keys on a majority. It doubles with each further one. */
+/** The delay after a round that has not found the keys on a majority. */
 const FIRST_RETRY_MS = 250;
+/** A pool or a Cluster finds a new server only by these rounds, and others wait for just 2 seconds. */
+const LONGEST_RETRY_MS = 1_000;
+
+interface Answers {
+  readonly round: Round;
+  /** The nodes that were sent the keys again, because their server was replaced. */
+  readonly putBackOn: ReadonlySet<number>;
+}
 
 /** What the keys need to know of their lease. */
 export interface LostLease {
@@ -40,7 +48,7 @@ export class LostKeys {
   readonly #onEnd: () => void;
   /** How long the keys may live. It moves only after they have come back. */
   #until: Instant;
-  #haveComeBack = false;
+  #wentWithServer = false;
   #isAsking = false;
   /** Whether a server was replaced during the current round. */
   #isRoundOutdated = false;
@@ -57,8 +65,8 @@ export class LostKeys {
   }
 
   /** Whether a server that had the keys was replaced, so that they are set again where they are free. */
-  get haveComeBack(): boolean {
-    return this.#haveComeBack;
+  get wentWithServer(): boolean {
+    return this.#wentWithServer;
   }
 
   /** Asks the nodes for the keys, and their adapters whether the servers were replaced. */
@@ -87,46 +95,59 @@ export class LostKeys {
     this.#renew();
     if (this.#leftMs() < 1 && !this.#lease.wouldRenew()) return this.giveUp();
 
-    const replaced = new Set<number>();
-    const onReplaced = (index: number): void => {
-      replaced.add(index);
-      this.#haveComeBack = true;
-    };
+    const isRenewal = this.#wentWithServer;
     this.#isAsking = true;
     this.#isRoundOutdated = false;
-    const isRenewal = this.#haveComeBack;
-    // An extension by 1 ms only asks.
-    const ttlMs = Math.max(1, this.#leftMs());
-    const round = this.claim.extend(ttlMs, this.#lease.ttlMs, readsServers ? { onReplaced } : {});
-    const served = new Set<number>();
-    // A replaced server gets the keys without waiting for the other nodes, which may hang.
-    const putBackIfReplaced = async (index: number): Promise<void> => {
-      const { outcome } = await round.voteFrom(index);
-      if (outcome !== "denied" || !replaced.has(index)) return;
-      served.add(index);
-      this.#putBack(index);
-    };
-    await Promise.all(round.votesByNode.map((_, index) => putBackIfReplaced(index)));
+    const answers = await this.#runRound({ readsServers });
     this.#isAsking = false;
     if (this.#isOver) return;
 
-    const { tally, votesByNode } = round;
-    const hasUnexplainedDenial = tally.denied > 0 && !readsServers;
-    if (hasUnexplainedDenial || this.#isRoundOutdated) return this.#ask({ readsServers: true });
-    const hasMajority = majorityAnswer(tally) === "yes";
-    const wereDeleted = tally.denied - served.size > tally.nodes - quorumSize(tally.nodes);
-    if (wereDeleted || (hasMajority && !this.#haveComeBack)) return this.giveUp();
-    if (hasMajority || served.size > 0) this.#putBackWhereFree(votesByNode, served);
-
-    if (hasMajority) this.#retries = 0;
-    // Keys that have outlived an expired lease are about to expire, too.
-    if (this.#haveComeBack && !isRenewal && tally.granted > 0) this.#askAfter(0);
-    else this.#askAfter(hasMajority ? this.#untilRenewalMs() : this.#nextRetryMs());
+    const hasUnexplainedDenial = answers.round.tally.denied > 0 && !readsServers;
+    if (hasUnexplainedDenial || this.#isRoundOutdated) this.#ask({ readsServers: true });
+    else this.#decide(answers, { isRenewal });
   }
 
-  #putBackWhereFree(votes: Readonly<VotesByNode>, served: ReadonlySet<number>): void {
-    votes.forEach((vote, index) => {
-      if (vote?.outcome === "denied" && vote.free && !served.has(index)) this.#putBack(index);
+  /** Extends the keys. A replaced server gets them without waiting for the other nodes, which may hang. */
+  async #runRound({ readsServers }: { readsServers: boolean }): Promise<Answers> {
+    const replaced = new Set<number>();
+    const onReplaced = (index: number): void => {
+      replaced.add(index);
+      this.#wentWithServer = true;
+    };
+    // An extension by 1 ms only asks.
+    const ttlMs = Math.max(1, this.#leftMs());
+    const round = this.claim.extend(ttlMs, this.#lease.ttlMs, readsServers ? { onReplaced } : {});
+    const putBackOn = new Set<number>();
+    const putBackIfReplaced = async (index: number): Promise<void> => {
+      const { outcome } = await round.voteFrom(index);
+      if (outcome !== "denied" || !replaced.has(index)) return;
+      putBackOn.add(index);
+      this.#putBack(index);
+    };
+    await Promise.all(round.votesByNode.map((_, index) => putBackIfReplaced(index)));
+    return { round, putBackOn };
+  }
+
+  #decide({ round, putBackOn }: Answers, { isRenewal }: { isRenewal: boolean }): void {
+    const { tally } = round;
+    const hasMajority = majorityAnswer(tally) === "yes";
+    const wereDeleted = tally.denied - putBackOn.size > tally.nodes - quorumSize(tally.nodes);
+    if (wereDeleted || (hasMajority && !this.#wentWithServer)) {
+      this.giveUp();
+      return;
+    }
+    if (hasMajority || putBackOn.size > 0) this.#putBackWhereFree({ round, putBackOn });
+
+    if (hasMajority) this.#retries = 0;
+    // A key that has survived the restart may have almost no TTL left, so it is renewed immediately.
+    if (this.#wentWithServer && !isRenewal && tally.granted > 0) this.#askAfter(0);
+    else if (hasMajority) this.#askAfter(this.#untilRenewalMs());
+    else this.#retry();
+  }
+
+  #putBackWhereFree({ round, putBackOn }: Answers): void {
+    round.votesByNode.forEach((vote, index) => {
+      if (vote?.outcome === "denied" && vote.free && !putBackOn.has(index)) this.#putBack(index);
     });
   }
 
@@ -137,14 +158,14 @@ export class LostKeys {
 
   /** Gives keys that have come back the time that an extension would give their lease now. */
   #renew(): void {
-    if (!this.#haveComeBack || !this.#lease.wouldRenew()) return;
+    if (!this.#wentWithServer || !this.#lease.wouldRenew()) return;
     const now = this.#now();
     this.#until = laterDeadline(this.#until, laterBy(now, this.#lease.ttlMs), now);
   }
 
   #askAfter(delayMs: number): void {
     this.#cancelTimer = this.#timer.after(delayMs, () =>
-      this.#ask({ readsServers: !this.#haveComeBack }),
+      this.#ask({ readsServers: !this.#wentWithServer }),
     );
   }
 
@@ -152,12 +173,9 @@ export class LostKeys {
     return this.#lease.wouldRenew() ? this.#lease.ttlMs * EXTEND_AT : this.#leftMs();
   }
 
-  /** In a long outage, the keys cost about as many commands as their lease did before it expired. */
-  #nextRetryMs(): number {
-    const usualMs = this.#lease.ttlMs * RETRY_AT;
-    const delayMs = Math.min(FIRST_RETRY_MS, usualMs) * 2 ** this.#retries++;
-    const retryMs = Math.min(delayMs, Math.max(FIRST_RETRY_MS, usualMs));
-    return this.#lease.wouldRenew() ? retryMs : Math.min(retryMs, this.#leftMs());
+  #retry(): void {
+    const delayMs = retryDelayMs(this.#lease.ttlMs, this.#retries++);
+    this.#askAfter(this.#lease.wouldRenew() ? delayMs : Math.min(delayMs, this.#leftMs()));
   }
 
   get #isOver(): boolean {
@@ -171,4 +189,11 @@ export class LostKeys {
   #now(): Instant {
     return readClocks(this.claim.nodeGroup.clock);
   }
+}
+
+/** The delay doubles until the keys cost about as many commands as their lease did in the outage. */
+function retryDelayMs(ttlMs: number, retries: number): number {
+  const usualMs = ttlMs * RETRY_AT;
+  const delayMs = Math.min(FIRST_RETRY_MS, usualMs) * 2 ** retries;
+  return Math.min(delayMs, Math.max(FIRST_RETRY_MS, usualMs), LONGEST_RETRY_MS);
 }

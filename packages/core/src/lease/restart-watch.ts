@@ -6,8 +6,10 @@ import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { ExtendedLease, Extender } from "./extender.ts";
 import { LostKeys, type LostLease } from "./lost-keys.ts";
 
-/** How soon a lease asks again if it needs the new server, and that has not answered. */
+/** How soon a lease asks again if the new server has not answered. */
 const ASK_AGAIN_MS = 500;
+/** How often a lease that the other nodes have confirmed asks, only so that the new server gets its keys. */
+const REPAIR_TRIES = 4;
 
 /** A lease that has not ended. */
 interface WatchedLease extends ExtendedLease {
@@ -45,7 +47,7 @@ export class RestartWatch {
     this.#nodes = nodes;
     this.#leases = leases;
     this.#timer = timer;
-    this.#listeners = nodes.map((node) => (isOnServer) => this.#tellHolders(node, isOnServer));
+    this.#listeners = nodes.map((_, index) => (isOnServer) => this.#tellHolders(index, isOnServer));
   }
 
   get lostKeys(): readonly LostKeys[] {
@@ -78,7 +80,10 @@ export class RestartWatch {
 
   close(): void {
     this.#isClosed = true;
-    for (const keys of this.lostKeys) keys.stop();
+    for (const keys of this.lostKeys) {
+      if (keys.wentWithServer) keys.stop();
+      else keys.giveUp();
+    }
     this.#stopListening();
   }
 
@@ -87,20 +92,22 @@ export class RestartWatch {
     this.#endListening = [];
   }
 
-  #tellHolders(node: RedisNode, isOnServer: (key: string) => boolean): void {
+  #tellHolders(index: number, isOnServer: (key: string) => boolean): void {
     for (const keys of this.#lostKeys)
       if (isOnServer(keys.claim.primitive.key)) this.#timer.after(0, () => keys.examine());
     for (const lease of this.#leases.toArray())
       if (isOnServer(lease.lock.claim.primitive.key))
-        this.#timer.after(0, () => this.#confirm(lease, node));
+        this.#timer.after(0, () => this.#confirm(lease, index));
   }
 
-  async #confirm(lease: WatchedLease, { name }: RedisNode): Promise<void> {
+  async #confirm(lease: WatchedLease, index: number): Promise<void> {
     const { background } = lease.nodeGroup;
-    while (lease.status() === "held" && !background.isClosed) {
-      const { outcome, votes } = await lease.extender.confirm();
-      const hasAnswered = votes.some((vote) => vote.node === name && vote.outcome !== "failed");
-      if (outcome !== "unknown" || hasAnswered) return;
+    for (let tries = 1; lease.status() === "held" && !background.isClosed; tries++) {
+      const { outcome, round } = await lease.extender.confirm();
+      if (!round || outcome === "lost") return;
+      await round.complete();
+      const hasAnswered = round.votesByNode[index]?.outcome !== "failed";
+      if (hasAnswered || (outcome === "renewed" && tries >= REPAIR_TRIES)) return;
       await background.sleep(ASK_AGAIN_MS);
     }
   }

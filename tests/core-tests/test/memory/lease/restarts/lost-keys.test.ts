@@ -150,6 +150,37 @@ it("keys that have come back stay for minHoldMs", async () => {
   await setup.clock.advance(30_000);
 });
 
+it("the release of a lost lease from acquire deletes its keys, whatever its minHoldMs", async () => {
+  const setup = new CheckedSetup();
+  const lease = await setup.redlock().acquire("a", { minHoldMs: 60_000 });
+  await setup.restart();
+  expect(setup.values()).toEqual([lease.token]);
+  await setup.release(lease);
+  expect(setup.values()).toEqual([null]);
+});
+
+it("close right after a loss without a restart still releases the remaining keys", async () => {
+  const setup = new CheckedSetup(3);
+  const redlock = setup.redlock();
+  const lease = await redlock.acquire("a", { ttlMs: 3_600_000 });
+  setup.delete(0, 1);
+  setup.node(2).fault = only("extend", slowReply(setup.clock, 40));
+  await expect(lease.extend()).rejects.toMatchObject({ code: "LEASE_LOST" });
+  await setup.run(redlock.close());
+  expect(setup.values()).toEqual([null, null, null]);
+});
+
+it("work with a long TTL finds a hidden restart within a second of a long outage", async () => {
+  const setup = new CheckedSetup();
+  const { lease, finish } = await setup.startWork({ ttlMs: 60_000 });
+  setup.cutOff();
+  await setup.clock.advance(100_000);
+  await setup.restart(0, { isHidden: true });
+  await setup.clock.advance(1_000);
+  expect(setup.values()).toEqual([lease.token]);
+  await finish();
+});
+
 it("with keepLostKeys, keys that have come back expire after the work", async () => {
   const setup = new CheckedSetup();
   const { lease, finish } = await setup.startWork({ keepLostKeys: true });

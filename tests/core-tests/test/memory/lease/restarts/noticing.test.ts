@@ -57,6 +57,23 @@ it("a lease asks again if the new server has not answered", async () => {
   await setup.release(lease);
 });
 
+it("a lease that the others have confirmed asks the new server again, but only a few times", async () => {
+  const setup = new CheckedSetup(3);
+  const lease = await setup.redlock().acquire("a", { ttlMs: 60_000 });
+  setup.node(0).fault = only("extend", first(2, refused));
+  await setup.restart();
+  await setup.clock.advance(1_100);
+  expect(setup.values()).toEqual([lease.token, lease.token, lease.token]);
+
+  setup.node(0).fault = only("extend", refused);
+  await setup.restart();
+  await setup.clock.advance(3_000);
+  const sent = setup.sent().length;
+  await setup.clock.advance(30_000);
+  expect(setup.sent()).toHaveLength(sent);
+  await setup.release(lease);
+});
+
 it("only the leases on the replaced master of a Cluster are asked about", async () => {
   const setup = new CheckedSetup();
   const redlock = setup.redlock();
