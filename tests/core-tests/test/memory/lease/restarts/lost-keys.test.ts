@@ -1,4 +1,5 @@
 import {
+  CounterElection,
   Election,
   type Lease,
   once,
@@ -86,6 +87,16 @@ it("locks by owner and handles in transit do not come back", async () => {
   (await redlock.acquire("b")).handOver();
   await setup.restart();
   expect(setup.keys()).toEqual([]);
+});
+
+it("the leader of a CounterElection does not listen for restarts", async () => {
+  const setup = new CheckedSetup();
+  const election = new CounterElection(setup.node(0), "a", { clock: setup.clock });
+  const counts: number[] = [];
+  await setup.run(election.run(() => void counts.push(setup.listenerCount), { once: true }));
+  expect(counts).toEqual([0]);
+  // Its counter never expires.
+  setup.node(0).memory.flush();
 });
 
 it("the keys of a deposed leader that hangs stay until the deadline of its lease", async () => {
