@@ -170,7 +170,9 @@ function planFor(options: SimulationOptions, traits: Traits): readonly Fault[] {
   return hasOutages ? addOutages(chance, frame, plan) : plan;
 }
 
-/** Whether the seed decides all that the clients do. Other work or options can set bounds that the checks do not know. */
+/**
+ * Whether the seed decides all that the clients do. Other work or options can set bounds that the checks do not know.
+ */
 const hasUsualClients = ({ section, program, options }: SimulationOptions): boolean =>
   !section && !program && !options;
 

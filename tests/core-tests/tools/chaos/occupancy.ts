@@ -1,6 +1,8 @@
 import type { Leaving, Visit } from "./messages.ts";
 
-/** A stay in the resource. It ends when the holder leaves or, unless it is unstoppable, no longer believes in its lease. */
+/**
+ * A stay in the resource. It ends when the holder leaves or, unless it is unstoppable, no longer believes in its lease.
+ */
 export interface Stay extends Omit<Visit, "deadlineMs" | "held"> {
   readonly client: number;
   readonly fromMs: number;

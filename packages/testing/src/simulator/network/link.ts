@@ -176,7 +176,9 @@ export class Link implements RedisNode {
     return message;
   }
 
-  /** Returns whether a command repeats one whose script the node did not know. Behind the text, it has only the hash. */
+  /**
+   * Returns whether a command repeats one whose script the node did not know. Behind the text, it has only the hash.
+   */
   #takeResend(command: Command): boolean {
     const isInTime = this.#wiring.world.nowMs === this.#unknownMs;
     if (!isInTime || command.slice(2).join() !== this.#unknown) return false;

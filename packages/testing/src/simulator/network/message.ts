@@ -6,7 +6,9 @@ import type { Scripts, Upkeep } from "./scripts.ts";
 /** A command on its way to a node. */
 export interface Message {
   readonly kind: MessageKind;
-  /** What it does for the keys of a lease. Unlike `kind`, this tells a repair from an acquisition, and knows readers. */
+  /**
+   * What it does for the keys of a lease. Unlike `kind`, this tells a repair from an acquisition, and knows readers.
+   */
   readonly upkeep: Upkeep | undefined;
   /** Whether the core asks the adapter if the server was replaced. */
   readonly readsServer: boolean;

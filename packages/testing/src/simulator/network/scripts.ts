@@ -98,7 +98,10 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
   return { kinds, upkeep, texts, examining };
 }
 
-/** Extends a lease whose keys one node has lost. The first script after that is the extension, and the second the repair. */
+/**
+ * Extends a lease whose keys one node has lost. The first script after that is the extension, and the second the
+ * repair.
+ */
 async function learnUpkeep(
   Redlock: RedlockClass,
   acquire: (redlock: Redlock) => Promise<Lease>,

@@ -15,7 +15,9 @@ export interface TenureTerms {
   /** The longest TTL that the holder has asked for. */
   longestTtlMs: number;
   readonly minHoldMs: number;
-  /** Until when Redlatch would extend the lease for work that it runs. -Infinity if it runs none, or extends nothing. */
+  /**
+   * Until when Redlatch would extend the lease for work that it runs. -Infinity if it runs none, or extends nothing.
+   */
   readonly renewsUntilMs: number;
 }
 
@@ -147,7 +149,10 @@ export class Tenures {
   }
 }
 
-/** Returns the deadline by the monotonic clock, even if it has passed. 0 once the lease is released, lost or handed over. */
+/**
+ * Returns the deadline by the monotonic clock, even if it has passed. 0 once the lease is released, lost or handed
+ * over.
+ */
 export const readDeadlineMs = (process: Process, lease: Lease): number =>
   process.clock.probe(0, -Infinity, () => lease.remainingMs());
 
