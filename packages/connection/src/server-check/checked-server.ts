@@ -120,9 +120,12 @@ export class CheckedServer implements Contact {
       this.#readMs = undefined;
       reading = this.#read(key);
     }
-    const [reply] = await Promise.all([this.#master.send(command, key), reading]);
-    if (wasReplaced()) check.onReplaced();
-    return reply;
+    try {
+      const [reply] = await Promise.all([this.#master.send(command, key), reading]);
+      return reply;
+    } finally {
+      if (wasReplaced()) check.onReplaced();
+    }
   }
 
   #isDue({ refusedRisk }: ServerCheck, nowMs: number): boolean {

@@ -18,6 +18,9 @@ const LONGEST_SLEEP_MS = 10_000;
 /** How long a server is assumed to load its data after its start, or after it was last seen loading. */
 const UNSEEN_LOADING_MS = 8_000;
 
+/** After it has loaded its data, a master of a Cluster answers CLUSTERDOWN for this long. */
+const CLUSTER_START_MS = 2_000;
+
 /** An address is remembered for this long after its last connection, because work can outlast a long outage. */
 const REMEMBER_MS = 3_600_000;
 
@@ -156,7 +159,8 @@ export class ServerHistory {
     // an idle connection to a dead or demoted master may have lasted until now.
     const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
     this.#noteChange(restartMs, restartMs);
-    this.#readyMs = Math.min(performance.now(), this.#estimateReadyMs(run));
+    const loadedMs = Math.min(performance.now(), this.#estimateLoadedMs(run));
+    this.#readyMs = this.address === undefined ? loadedMs : loadedMs + CLUSTER_START_MS;
     if (!known) return;
     // If a proxy has kept the connection open, the last answers may have come from the new run.
     const isSameConnection = contact === known.contact;
@@ -169,7 +173,7 @@ export class ServerHistory {
   }
 
   /** A server does not say when it has finished loading, and its uptime includes that time. */
-  #estimateReadyMs({ latestStartMs, mayHaveLoaded }: Run): number {
+  #estimateLoadedMs({ latestStartMs, mayHaveLoaded }: Run): number {
     const unreadyMs = Math.max(latestStartMs, this.#loadingMs);
     const hasLoaded = mayHaveLoaded || this.#loadingMs > (this.#known?.readMs ?? -Infinity);
     return hasLoaded ? unreadyMs + UNSEEN_LOADING_MS : unreadyMs;

@@ -34,6 +34,7 @@ export async function explainFailure(
     isInterrupted: reason === "unreachable" && lacksOnlyConnections(votes, nodes),
     expired: reason === "late" ? createLateError(durationMs, settings.ttlMs) : undefined,
     isOwnKey: reason === "held" && areAllReleasing(votes, engine.nodeGroup.releasing),
+    isLostLease: engine.restartWatch?.isLostLease(rival) === true,
     rival,
     rivalStays: rival.id !== undefined && rival.id === previous?.rival.id,
     holder: rival.nodes >= quorumSize(nodes) ? rival : undefined,

@@ -16,6 +16,8 @@ export interface FailedAttempt extends PreviousAttempt {
   readonly hasLostTurn: boolean;
   /** Whether only keys of this Redlock's earlier attempts or leases were in the way. Then nobody holds the lock. */
   readonly isOwnKey: boolean;
+  /** Whether its rival is a lost lease of the same Redlock. */
+  readonly isLostLease: boolean;
   /** The client that most nodes named when they denied. */
   readonly rival: Holder;
   /** Whether they named it in the previous attempt, too. Each attempt has a new token, so this rival is not retrying. */

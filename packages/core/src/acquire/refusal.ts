@@ -22,7 +22,7 @@ export function createRefusal(
   resources: readonly string[],
   weight?: number,
 ): RedlockError {
-  const { votes, isAnswered, expired, rival, rivalStays, holder } = failure;
+  const { votes, isAnswered, expired, rival, rivalStays, holder, isLostLease } = failure;
   const { nodes } = failure.undo;
   if (!isAnswered)
     return new QuorumUnreachableError(resources, votes, nodes, expired && { cause: expired });
@@ -31,7 +31,8 @@ export function createRefusal(
     return new QuorumUnreachableError(resources, votes, nodes, { cause: UNRELEASED_KEY });
   const silentNodes = nodes - votes.filter((vote) => vote.outcome !== "failed").length;
   const rivalMayHold = rivalStays && rival.nodes + silentNodes >= quorumSize(nodes);
-  return new ResourceHeldError(resources, votes, { ...(rivalMayHold ? rival : holder), weight });
+  const named = rivalMayHold ? rival : holder;
+  return new ResourceHeldError(resources, votes, { ...named, isLostLease, weight });
 }
 
 /** Throws if the nodes can never grant what was asked for, so that waiting would not help. */

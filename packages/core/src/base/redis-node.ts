@@ -49,7 +49,7 @@ export interface ServerCheck {
 export interface LostKeysCheck {
   /** How long ago the node last granted the keys. */
   grantedAgoMs(): number;
-  /** Called before the reply, if another run of a server has taken over since that grant. */
+  /** Called before the reply or error, if another run of a server has taken over since that grant. */
   onReplaced(): void;
 }
 

@@ -12,6 +12,17 @@ const FIRST_RETRY_MS = 250;
 /** A pool or a Cluster finds a new server only by these rounds, and others wait for just 2 seconds. */
 const LONGEST_RETRY_MS = 1_000;
 
+/** After this many rounds without a result, the nodes are assumed to be down. */
+const RETRIES_UNTIL_OUTAGE = 3;
+
+/** What the lost keys of one Redlock share. */
+interface LostKeysHost {
+  readonly timer: SharedTimer;
+  /** Whether these keys may send the next round of an outage. */
+  mayProbe(): boolean;
+  onEnd(): void;
+}
+
 interface Answers {
   readonly round: Round;
   /** The nodes that were sent the keys again, because their server was replaced. */
@@ -44,8 +55,7 @@ export interface LostLease {
 export class LostKeys {
   readonly claim: Claim;
   readonly #lease: LostLease;
-  readonly #timer: SharedTimer;
-  readonly #onEnd: () => void;
+  readonly #host: LostKeysHost;
   /** How long the keys may live. It moves only after they have come back. */
   #until: Instant;
   #wentWithServer = false;
@@ -55,11 +65,10 @@ export class LostKeys {
   #retries = 0;
   #cancelTimer: (() => void) | undefined;
 
-  constructor(lease: LostLease, timer: SharedTimer, onEnd: () => void) {
+  constructor(lease: LostLease, host: LostKeysHost) {
     this.claim = lease.claim;
     this.#lease = lease;
-    this.#timer = timer;
-    this.#onEnd = onEnd;
+    this.#host = host;
     this.#until = lease.deadline;
     this.claim.noteLoss();
   }
@@ -80,7 +89,7 @@ export class LostKeys {
   stop(): void {
     this.#cancelTimer?.();
     this.claim.letGo();
-    this.#onEnd();
+    this.#host.onEnd();
   }
 
   /** Treats the keys like those of any other lost lease. */
@@ -94,6 +103,8 @@ export class LostKeys {
     this.#cancelTimer?.();
     this.#renew();
     if (this.#leftMs() < 1 && !this.#lease.wouldRenew()) return this.giveUp();
+    const isInOutage = !this.#wentWithServer && this.#retries > RETRIES_UNTIL_OUTAGE;
+    if (isInOutage && !this.#host.mayProbe()) return this.#retry();
 
     const isRenewal = this.#wentWithServer;
     this.#isAsking = true;
@@ -120,7 +131,8 @@ export class LostKeys {
     const putBackOn = new Set<number>();
     const putBackIfReplaced = async (index: number): Promise<void> => {
       const { outcome } = await round.voteFrom(index);
-      if (outcome !== "denied" || !replaced.has(index)) return;
+      // A master that lacks its `minReplicas` fails every vote, but it takes the keys.
+      if (outcome === "granted" || !replaced.has(index)) return;
       putBackOn.add(index);
       this.#putBack(index);
     };
@@ -131,7 +143,10 @@ export class LostKeys {
   #decide({ round, putBackOn }: Answers, { isRenewal }: { isRenewal: boolean }): void {
     const { tally } = round;
     const hasMajority = majorityAnswer(tally) === "yes";
-    const wereDeleted = tally.denied - putBackOn.size > tally.nodes - quorumSize(tally.nodes);
+    const deletions = round.votesByNode.filter(
+      (vote, index) => vote?.outcome === "denied" && !putBackOn.has(index),
+    );
+    const wereDeleted = deletions.length > tally.nodes - quorumSize(tally.nodes);
     if (wereDeleted || (hasMajority && !this.#wentWithServer)) {
       this.giveUp();
       return;
@@ -164,7 +179,7 @@ export class LostKeys {
   }
 
   #askAfter(delayMs: number): void {
-    this.#cancelTimer = this.#timer.after(delayMs, () =>
+    this.#cancelTimer = this.#host.timer.after(delayMs, () =>
       this.#ask({ readsServers: !this.#wentWithServer }),
     );
   }

@@ -1,5 +1,7 @@
 import type { RedisNode, ReplacementListener } from "../base/redis-node.ts";
 import { reactsToRestarts, type Settings } from "../base/settings.ts";
+import type { Holder } from "../base/tally.ts";
+import { keyValue } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { LinkedList } from "../runtime/linked-list.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
@@ -10,6 +12,8 @@ import { LostKeys, type LostLease } from "./lost-keys.ts";
 const ASK_AGAIN_MS = 500;
 /** How often a lease that the other nodes have confirmed asks, only so that the new server gets its keys. */
 const REPAIR_TRIES = 4;
+/** About how many lost keys ask the nodes at a time during an outage. */
+const MAX_PROBES = 100;
 
 /** A lease that has not ended. */
 interface WatchedLease extends ExtendedLease {
@@ -29,6 +33,7 @@ export class RestartWatch {
   readonly #lostKeys = new Set<LostKeys>();
   /** The number of leases and lost keys. */
   #holders = 0;
+  #dueProbes = 0;
   #endListening: readonly ((() => void) | undefined)[] = [];
   #isClosed = false;
 
@@ -54,6 +59,13 @@ export class RestartWatch {
     return [...this.#lostKeys];
   }
 
+  /** Whether the holder that the nodes name is a lost lease of this Redlock. */
+  isLostLease({ token, owner }: Holder): boolean {
+    if (token === undefined || this.#lostKeys.size === 0) return false;
+    const value = keyValue(token, owner);
+    return this.lostKeys.some(({ claim }) => claim.value === value);
+  }
+
   addHolder(): void {
     this.#holders++;
     if (this.#holders > 1 || this.#isClosed) return;
@@ -70,8 +82,12 @@ export class RestartWatch {
   /** Begins to look after the keys of a lease that was just lost. Returns undefined if the Redlock is closed. */
   addLostKeys(lease: LostLease): LostKeys | undefined {
     if (this.#isClosed) return undefined;
-    const keys = new LostKeys(lease, this.#timer, () => {
-      if (this.#lostKeys.delete(keys)) this.removeHolder();
+    const keys = new LostKeys(lease, {
+      timer: this.#timer,
+      mayProbe: () => this.#mayProbe(),
+      onEnd: () => {
+        if (this.#lostKeys.delete(keys)) this.removeHolder();
+      },
     });
     this.#lostKeys.add(keys);
     this.addHolder();
@@ -85,6 +101,12 @@ export class RestartWatch {
       else keys.giveUp();
     }
     this.#stopListening();
+  }
+
+  /** Any round that finds a new server tells all holders, so a sample of the lost keys is enough. */
+  #mayProbe(): boolean {
+    const stride = Math.ceil(this.#lostKeys.size / MAX_PROBES);
+    return this.#dueProbes++ % stride === 0;
   }
 
   #stopListening(): void {

@@ -3,7 +3,13 @@ import type { Command, RedisNode } from "@redlatch/core";
 import { supervisedNode } from "@redlatch/driver";
 import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
-import { pollUntil, type RealServer, startSentinel } from "@redlatch/test-servers";
+import {
+  follow,
+  pollUntil,
+  type RealServer,
+  startSentinel,
+  startServers,
+} from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import { createClient } from "redis";
 import { describe, it, type TestContext } from "vitest";
@@ -100,6 +106,22 @@ describe.concurrent("a restart without data", () => {
       await expectReleaseAfterLoss(context, server, work);
     },
   );
+
+  it("with minReplicas, running work gets its key back before the master has its replica again", async (context) => {
+    const { servers } = await stopAfter(context, startServers(2));
+    const [master, replica] = servers as [RealServer, RealServer];
+    await follow(replica, master);
+    const client = new Redis(master.url);
+    context.onTestFinished(() => client.disconnect());
+    const redlock = lockOver(context, [ioredisNode(client, { minReplicas: 1, timeoutMs: 1_000 })]);
+    const work = await hold(context, redlock, "a", EXTENDED);
+    await Promise.all([master.kill(), replica.kill()]);
+    await expectLoss(context, work.held);
+    await master.restart();
+    await untilKeyIsOn(master, work.held);
+    await untilRenewed(master, work.held);
+    await expectReleaseAfterLoss(context, master, work);
+  });
 
   it.for(VERSIONS)("a holder puts its key back after a restart of %s", async (version, context) => {
     const server = await startVersion(context, version);

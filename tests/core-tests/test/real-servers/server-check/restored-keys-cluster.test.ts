@@ -15,11 +15,20 @@ import {
   untilRenewed,
 } from "./holder.ts";
 import { startMonitor } from "./monitor.ts";
-import { connectClient, stopAfter, untilMaster } from "./setup.ts";
+import {
+  connectClient,
+  HOLDERS_FIRST_MS,
+  stopAfter,
+  untilMaster,
+  useLock,
+  waitForLock,
+} from "./setup.ts";
 
 // Of two masters, the first has the slots of the tags `b` and `c`, and the second has that of `a`.
 
-/** A master answers CLUSTERDOWN for 2 seconds after its start. The first extension of this lease comes later. */
+/** For how long a master answers CLUSTERDOWN after its start. */
+const CLUSTER_START_MS = 2_000;
+/** The first extension of this lease comes after that. */
 const CLUSTER_TTL = { ttlMs: 12_000 };
 
 describe.concurrent("a restart without data", () => {
@@ -68,6 +77,18 @@ describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
     await expectKeyBack(context, server, work.held);
     await untilRenewed(server, work.held);
     await expectReleaseAfterLoss(context, server, work);
+  });
+
+  it("after a restart in a Cluster, the time for holders begins when the master accepts keys", async (context) => {
+    const masters = await startMasters(context);
+    const [server] = masters;
+    const redlock = await open(context, masters);
+    await useLock(redlock, "{b}earlier");
+    await server.kill();
+    const stoppedMs = performance.now();
+    await server.restart();
+    const grantedMs = await waitForLock(redlock, "{b}");
+    context.expect(grantedMs - stoppedMs).toBeGreaterThan(CLUSTER_START_MS + HOLDERS_FIRST_MS);
   });
 
   it("after a failover in a Cluster, a holder puts back the key that the replica had missed, and keeps its other leases", async (context) => {

@@ -192,6 +192,35 @@ it("work with a long TTL finds a hidden restart within a second of a long outage
   await finish();
 });
 
+it("a call that a lost lease of its own Redlock blocks is told to release that", async () => {
+  const setup = new CheckedSetup();
+  const redlock = setup.redlock({ waitMs: 0 });
+  const lease = await redlock.acquire("a");
+  await setup.restart();
+  await expect(redlock.acquire("a")).rejects.toThrow(/by a lost lease of this Redlock.*release/);
+  await expect(setup.redlock().acquire("a", { waitMs: 0 })).rejects.toThrow(/another \d+ ms$/);
+  await setup.release(lease);
+  await setup.release(await redlock.acquire("a"));
+});
+
+it("in a long outage, only some of many lost keys ask the node, and all come back after it", async () => {
+  const setup = new CheckedSetup();
+  const redlock = setup.redlock();
+  const working = new Promise<void>((resolve) => setup.clock.after(30_000, resolve));
+  const names = Array.from({ length: 500 }, (_, index) => `${index}`);
+  const calls = names.map((name) => redlock.using(name, () => working).catch(() => {}));
+  await setup.clock.advance(10);
+  setup.node(0).fault = refused;
+  await setup.clock.advance(15_000);
+  const before = setup.sent().length;
+  await setup.clock.advance(5_000);
+  expect((setup.sent().length - before) / 5).toSatisfy((rate) => rate > 50 && rate < 150);
+  setup.node(0).fault = undefined;
+  await setup.restart();
+  expect(setup.keys()).toHaveLength(names.length);
+  await setup.run(Promise.all(calls));
+});
+
 it("with keepLostKeys, keys that have come back expire after the work", async () => {
   const setup = new CheckedSetup();
   const { lease, finish } = await setup.startWork({ keepLostKeys: true });
