@@ -7,11 +7,12 @@ export interface Activity {
 }
 
 /**
- * After this many turns of the microtask queue without activity, nothing is left to run. The longest chain of promises
- * in the core takes 12 turns. If the number were too small, code would run outside its turn, which is detected. A test
- * also compares the histories with those of a drain that waits for the event loop.
+ * After this many turns of the microtask queue without activity, nothing is left to run. The longest chains of promises
+ * take over 20 turns: an extension of a lost lease waits there behind a confirmation for each restarted node. If the
+ * number were too small, code would run outside its turn, which is detected. A test also compares the histories with
+ * those of a drain that waits for the event loop.
  */
-const QUIET_TURNS = 20;
+const QUIET_TURNS = 40;
 
 /** After this many turns, the code is assumed to be in an endless loop. */
 const MAX_TURNS = 100_000;
