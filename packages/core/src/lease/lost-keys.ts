@@ -9,7 +9,7 @@ import { EXTEND_AT, RETRY_AT } from "./extender.ts";
 
 /** The delay after a round that has not found the keys on a majority. */
 const FIRST_RETRY_MS = 250;
-/** A pool or a Cluster finds a new server only by these rounds, and others wait for just 2 seconds. */
+/** A pool or a Cluster finds a new server only by these rounds, and other processes may pause for only 2 seconds. */
 const LONGEST_RETRY_MS = 1_000;
 
 /** After this many rounds without a result, the nodes are assumed to be down. */
@@ -27,6 +27,8 @@ interface Answers {
   readonly round: Round;
   /** The nodes that were sent the keys again, because their server was replaced. */
   readonly putBackOn: ReadonlySet<number>;
+  /** How many nodes have said in time that they lack the keys, although their server has stayed. */
+  readonly deletions: number;
 }
 
 /** What the keys need to know of their lease. */
@@ -129,29 +131,29 @@ export class LostKeys {
     const ttlMs = Math.max(1, this.#leftMs());
     const round = this.claim.extend(ttlMs, this.#lease.ttlMs, readsServers ? { onReplaced } : {});
     const putBackOn = new Set<number>();
-    const putBackIfReplaced = async (index: number): Promise<void> => {
+    let deletions = 0;
+    const followVote = async (index: number): Promise<void> => {
       const { outcome } = await round.voteFrom(index);
+      if (outcome === "denied" && !replaced.has(index)) deletions++;
       // A master that lacks its `minReplicas` fails every vote, but it takes the keys.
       if (outcome === "granted" || !replaced.has(index)) return;
       putBackOn.add(index);
       this.#putBack(index);
     };
-    await Promise.all(round.votesByNode.map((_, index) => putBackIfReplaced(index)));
-    return { round, putBackOn };
+    await Promise.all(round.votesByNode.map((_, index) => followVote(index)));
+    return { round, putBackOn, deletions };
   }
 
-  #decide({ round, putBackOn }: Answers, { isRenewal }: { isRenewal: boolean }): void {
+  #decide(answers: Answers, { isRenewal }: { isRenewal: boolean }): void {
+    const { round, putBackOn, deletions } = answers;
     const { tally } = round;
     const hasMajority = majorityAnswer(tally) === "yes";
-    const deletions = round.votesByNode.filter(
-      (vote, index) => vote?.outcome === "denied" && !putBackOn.has(index),
-    );
-    const wereDeleted = deletions.length > tally.nodes - quorumSize(tally.nodes);
+    const wereDeleted = deletions > tally.nodes - quorumSize(tally.nodes);
     if (wereDeleted || (hasMajority && !this.#wentWithServer)) {
       this.giveUp();
       return;
     }
-    if (hasMajority || putBackOn.size > 0) this.#putBackWhereFree({ round, putBackOn });
+    if (hasMajority || putBackOn.size > 0) this.#putBackWhereFree(answers);
 
     if (hasMajority) this.#retries = 0;
     // A key that has survived the restart may have almost no TTL left, so it is renewed immediately.
@@ -179,9 +181,8 @@ export class LostKeys {
   }
 
   #askAfter(delayMs: number): void {
-    this.#cancelTimer = this.#host.timer.after(delayMs, () =>
-      this.#ask({ readsServers: !this.#wentWithServer }),
-    );
+    const readsServers = !this.#wentWithServer || this.#retries > 0;
+    this.#cancelTimer = this.#host.timer.after(delayMs, () => this.#ask({ readsServers }));
   }
 
   #untilRenewalMs(): number {
@@ -206,7 +207,7 @@ export class LostKeys {
   }
 }
 
-/** The delay doubles until the keys cost about as many commands as their lease did in the outage. */
+/** The delay doubles up to the lease's own retry delay, but at most to `LONGEST_RETRY_MS`. */
 function retryDelayMs(ttlMs: number, retries: number): number {
   const usualMs = ttlMs * RETRY_AT;
   const delayMs = Math.min(FIRST_RETRY_MS, usualMs) * 2 ** retries;

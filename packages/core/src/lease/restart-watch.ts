@@ -3,6 +3,7 @@ import { reactsToRestarts, type Settings } from "../base/settings.ts";
 import type { Holder } from "../base/tally.ts";
 import { keyValue } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
+import type { Clock } from "../runtime/clock.ts";
 import type { LinkedList } from "../runtime/linked-list.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { ExtendedLease, Extender } from "./extender.ts";
@@ -10,10 +11,10 @@ import { LostKeys, type LostLease } from "./lost-keys.ts";
 
 /** How soon a lease asks again if the new server has not answered. */
 const ASK_AGAIN_MS = 500;
-/** How often a lease that the other nodes have confirmed asks, only so that the new server gets its keys. */
+/** How many times a lease that the other nodes have confirmed asks, only so that the new server gets its keys. */
 const REPAIR_TRIES = 4;
-/** About how many lost keys ask the nodes at a time during an outage. */
-const MAX_PROBES = 100;
+/** How many lost keys may ask the nodes in each second of an outage. */
+const PROBES_PER_SECOND = 100;
 
 /** A lease that has not ended. */
 interface WatchedLease extends ExtendedLease {
@@ -33,7 +34,8 @@ export class RestartWatch {
   readonly #lostKeys = new Set<LostKeys>();
   /** The number of leases and lost keys. */
   #holders = 0;
-  #dueProbes = 0;
+  /** The number of rounds that lost keys have wanted to send in this second of an outage. */
+  #probes = { second: 0, count: 0 };
   #endListening: readonly ((() => void) | undefined)[] = [];
   #isClosed = false;
 
@@ -63,7 +65,7 @@ export class RestartWatch {
   isLostLease({ token, owner }: Holder): boolean {
     if (token === undefined || this.#lostKeys.size === 0) return false;
     const value = keyValue(token, owner);
-    return this.lostKeys.some(({ claim }) => claim.value === value);
+    return this.lostKeys.some((keys) => keys.wentWithServer && keys.claim.value === value);
   }
 
   addHolder(): void {
@@ -84,7 +86,7 @@ export class RestartWatch {
     if (this.#isClosed) return undefined;
     const keys = new LostKeys(lease, {
       timer: this.#timer,
-      mayProbe: () => this.#mayProbe(),
+      mayProbe: () => this.#mayProbe(lease.claim.nodeGroup.clock),
       onEnd: () => {
         if (this.#lostKeys.delete(keys)) this.removeHolder();
       },
@@ -103,10 +105,11 @@ export class RestartWatch {
     this.#stopListening();
   }
 
-  /** Any round that finds a new server tells all holders, so a sample of the lost keys is enough. */
-  #mayProbe(): boolean {
-    const stride = Math.ceil(this.#lostKeys.size / MAX_PROBES);
-    return this.#dueProbes++ % stride === 0;
+  /** A round that finds a new server tells all holders there, so some of the lost keys are enough. */
+  #mayProbe(clock: Clock): boolean {
+    const second = Math.floor(clock.monotonicMs() / 1_000);
+    if (second !== this.#probes.second) this.#probes = { second, count: 0 };
+    return ++this.#probes.count <= PROBES_PER_SECOND;
   }
 
   #stopListening(): void {

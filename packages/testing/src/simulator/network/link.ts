@@ -234,7 +234,7 @@ export class Link implements RedisNode {
     if (!watch) return reply;
     if (watch.isOver(run)) return new Error(`read ECONNRESET ${this.name}`);
     watch.noteRun(run);
-    if (serverCheck?.lostKeys && !(reply instanceof Error)) watch.answer(serverCheck.lostKeys);
+    if (serverCheck?.lostKeys) watch.answer(serverCheck.lostKeys);
     return reply;
   }
 

@@ -27,11 +27,13 @@ export class CheckedSetup extends TestSetup {
       const { send } = node;
       node.send = async (command, options) => {
         if (server.isDown) throw notSent();
-        const reply = await send(command, options);
-        const check = options.serverCheck?.lostKeys;
-        if (check && this.clock.monotonicMs() - check.grantedAgoMs() < server.replacedMs)
-          check.onReplaced();
-        return reply;
+        try {
+          return await send(command, options);
+        } finally {
+          const check = options.serverCheck?.lostKeys;
+          if (check && this.clock.monotonicMs() - check.grantedAgoMs() < server.replacedMs)
+            check.onReplaced();
+        }
       };
       const watchServer = (listener: ReplacementListener) => {
         server.listeners.add(listener);

@@ -221,6 +221,19 @@ it("in a long outage, only some of many lost keys ask the node, and all come bac
   await setup.run(Promise.all(calls));
 });
 
+it("keys are put back again and again while a replaced server fails every extension", async () => {
+  const setup = new CheckedSetup();
+  const { lease, finish } = await setup.startWork();
+  setup.cutOff();
+  await setup.clock.advance(15_000);
+  setup.node(0).fault = refused;
+  await setup.restart();
+  setup.node(0).fault = only("extend", refused);
+  await setup.clock.advance(1_000);
+  expect(setup.values()).toEqual([lease.token]);
+  await finish();
+});
+
 it("with keepLostKeys, keys that have come back expire after the work", async () => {
   const setup = new CheckedSetup();
   const { lease, finish } = await setup.startWork({ keepLostKeys: true });
