@@ -1,5 +1,5 @@
-import type { Command, RedisNode, SendOptions } from "@redlatch/core";
-import type { ReplacementListener } from "@redlatch/core/internal";
+import type { Command, SendOptions } from "@redlatch/core";
+import type { RedisNode, ReplacementListener } from "@redlatch/core/internal";
 import type { UserClient } from "./driver.ts";
 import { type CloseOptions, LockConnection } from "./replacement/lock-connection.ts";
 import type { Replication } from "./replicas/replication.ts";

@@ -6,6 +6,7 @@ import {
   sharedName,
 } from "@redlatch/connection";
 import type { RedisNode } from "@redlatch/core";
+import type { RedisNode as InternalNode } from "@redlatch/core/internal";
 import { asDriver, type IoredisClient } from "./client.ts";
 import { nodeName, serverAddress } from "./name.ts";
 import { supervise } from "./supervise.ts";
@@ -81,7 +82,8 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
   const supervisor = attach(userClient.options, sharedName("supervisor", replication), () =>
     supervise(userClient, replication),
   );
-  return {
+  // The published type lacks `watchServer`.
+  const node: InternalNode = {
     ...(replication && { minReplicas: replication.minReplicas }),
     name,
     timeoutMs,
@@ -104,4 +106,5 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
       colocate: (key, lockKey) => colocate(key, lockKey, userClient.options.keyPrefix),
     }),
   };
+  return node;
 }

@@ -11,12 +11,13 @@ import {
   Subscriber,
   type Supervisor,
 } from "@redlatch/connection";
-import type { Command, RedisNode } from "@redlatch/core";
+import type { Command } from "@redlatch/core";
 import {
   errorFields,
   isMoved,
   isNotSent,
   isRedirection,
+  type RedisNode,
   removePassword,
   type SendOptions,
 } from "@redlatch/core/internal";

@@ -1,5 +1,5 @@
 import type { Lease, Redlock, UsingOptions } from "@redlatch/core";
-import type { ReplacementListener } from "@redlatch/core/internal";
+import type { ReplacementListener, SendOptions } from "@redlatch/core/internal";
 import { notSent } from "../../recording-node.ts";
 import { TestSetup } from "../../test-setup.ts";
 
@@ -25,7 +25,7 @@ export class CheckedSetup extends TestSetup {
     this.#servers = this.nodes.map((node) => {
       const server: Server = { listeners: new Set(), replacedMs: -Infinity, isDown: false };
       const { send } = node;
-      node.send = async (command, options) => {
+      node.send = async (command, options: SendOptions) => {
         if (server.isDown) throw notSent();
         try {
           return await send(command, options);
