@@ -5,19 +5,19 @@ packages:
   - benchmarks
   - tests/*
   - scripts
-# Not in an `.npmrc`: `npm install` must also work on Node 20.0, although libraries that the build only bundles ask for more.
 engineStrict: true
-onlyBuiltDependencies:
-  - "@biomejs/biome"
-  - esbuild
-# Their programs are inside their packages already; the scripts would only copy or check them.
-ignoredBuiltDependencies:
-  - bun
-  - deno
-  - sharp
-  - workerd
-# `npm test` and `npm run demo` must not wait for an answer if pnpm has to start anew, as after `pnpm install --prod`.
-confirmModulesPurge: false
+allowBuilds:
+  esbuild: true
+  # Their programs are inside their packages already; the scripts would only copy or check them.
+  bun: false
+  deno: false
+  workerd: false
+  yarn: false
+  # These work without their scripts, which build optional addons or print advice.
+  cpu-features: false
+  msgpackr-extract: false
+  protobufjs: false
+  ssh2: false
 # The root has only what builds the package `redlatch`, because npm installs it for users who install from git. The tools
 # in scripts/package.json are linked to the root, where all packages find them.
 publicHoistPattern:

@@ -7,8 +7,8 @@ import { inRepository, root } from "./repository.mjs";
 // `node check-types.mjs [project…]` checks the types of these projects. Without arguments, it checks every
 // `tsconfig*.json` in the folders of the workspace, for which the packages have to be built.
 //
-// It uses TypeScript 7, which checks the workspace about six times as fast as TypeScript 5. Builds and tests stay with
-// TypeScript 5, because they need its compiler API.
+// It uses TypeScript 7, which is several times as fast as TypeScript 6. Builds and tests stay with TypeScript 6,
+// because they need its compiler API.
 
 const manifest = createRequire(import.meta.url).resolve("typescript-7/package.json");
 const compiler = join(dirname(manifest), "bin/tsc");

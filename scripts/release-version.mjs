@@ -28,7 +28,7 @@ function readStepsOfChangeset(file) {
 function completeNewestVersion(steps) {
   const path = inRepository("CHANGELOG.md");
   const [title, newest, ...older] = readFileSync(path, "utf8").split(/^(?=## )/m);
-  // Prettier would add this empty line. It is turned off, because it would also reformat the older versions.
+  // A formatter would add this empty line. It is turned off, because it would also reformat the older versions.
   const changes = newest.replace(/\n+/, "\n\n");
   const section = steps.length > 0 ? `${STEPS_HEADING}\n\n${steps.join("\n")}\n\n` : "";
   writeFileSync(path, [title, changes, section, ...older].join(""));

@@ -21,23 +21,20 @@ env:
 
 jobs:
   quick:
-    name: npm test (Node ${{ matrix.node }}, ${{ matrix.servers }})
+    name: npm test (${{ matrix.servers }})
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - { node: 20, servers: local }
-          - { node: 22, servers: containers }
-          - { node: 24, servers: local }
+        servers: [local, containers]
     env:
       REDLATCH_SERVERS: ${{ matrix.servers }}
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           package-manager-cache: false
       - run: npm test
 
@@ -51,7 +48,7 @@ jobs:
           fetch-depth: 0 # tests build the released versions from their commits
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
           package-manager-cache: false
       - uses: mamba-org/setup-micromamba@v3
         with:
@@ -66,6 +63,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
           package-manager-cache: false
       - run: npm run demo

@@ -24,6 +24,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           package-manager-cache: false
       - run: npm run test:drivers -- ${{ matrix.versions }}

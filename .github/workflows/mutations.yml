@@ -28,9 +28,9 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
           package-manager-cache: false
-      - uses: pnpm/action-setup@v5
+      - uses: pnpm/action-setup@v6
       - run: pnpm install --frozen-lockfile
       # The unchanged core still has to pass each seed that finds a mutation. The workflow nightly tries other seeds.
       - run: pnpm mutations --no-baseline

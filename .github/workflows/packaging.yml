@@ -16,7 +16,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          # This tier installs the newest versions of other packages, which may drop Node 20. ci.yml tests Node 20.
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - run: npm run test:packaging

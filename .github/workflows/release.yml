@@ -29,26 +29,22 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
-      - uses: pnpm/action-setup@v5 # the version that package.json pins
+      - uses: pnpm/action-setup@v6 # the version that package.json pins
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
-      # pnpm 10 publishes through npm, and trusted publishing needs npm 11.5.1 or newer.
-      - run: npm install --global npm@^11.5.1
       - run: pnpm install --frozen-lockfile
       - name: push the built package, for installations from git
         run: |
           git fetch origin built:built || true
           node scripts/built-branch.mjs
           git push origin built
-      - uses: changesets/action@v1
+      - uses: changesets/action@v2
         with:
-          version: pnpm release:version
+          version-script: pnpm release:version
           # npm trusts a workflow only for packages that exist, so the first release is made by hand (RELEASING.md).
           # Until the variable is set, this step only keeps the pull request up to date.
-          publish: ${{ vars.PUBLISH_TO_NPM == 'true' && 'pnpm release' || '' }}
-          title: Release
-          commit: Release
-        env:
-          GITHUB_TOKEN: ${{ secrets.GITHUB_TOKEN }}
+          publish-script: ${{ vars.PUBLISH_TO_NPM == 'true' && 'pnpm release' || '' }}
+          pr-title: Release
+          commit-message: Release

@@ -1,3 +1,5 @@
-import { register } from "node:module";
+import { registerHooks } from "node:module";
+import { load } from "../../tests/test-servers/src/processes/typescript-loader.mjs";
 
-register("./loader.mjs", import.meta.url);
+// Without the hook `resolve`, @redlatch/core and the adapters are the built packages, which users run.
+registerHooks({ load });

@@ -3,7 +3,7 @@ import { base, withLicences } from "../../tsup.base.ts";
 
 export default defineConfig({
   ...base,
-  // As a dependency, @exodus/bytes would load many files at each start, and its manifest asks for Node 20.19.
+  // As a dependency, @exodus/bytes would load many files at each start.
   ...withLicences,
   entry: ["src/main.ts"],
   format: ["esm"],

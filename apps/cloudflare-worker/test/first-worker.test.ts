@@ -1,10 +1,8 @@
 import { readFileSync } from "node:fs";
-import type { Readable } from "node:stream";
 import { editText, restServer, startServers } from "@redlatch/test-servers";
-import { Miniflare } from "miniflare";
 import { expect, it, onTestFinished } from "vitest";
 import { Target } from "./target.ts";
-import { bundleText, worker } from "./workerd.ts";
+import { bundleText, startMiniflare, worker } from "./workerd.ts";
 
 // Runs the Worker at the top of docs/serverless/README.md in workerd.
 
@@ -21,14 +19,11 @@ async function startWorker(code: string) {
   const server = pool.servers[0]!;
   const database = await restServer(server);
   onTestFinished(() => database.stop());
-  const miniflare = new Miniflare({
+  const miniflare = startMiniflare({
     ...worker(await bundleText(code)),
-    cf: false,
     compatibilityFlags: [],
     bindings: { UPSTASH_REDIS_REST_URL: database.url, UPSTASH_REDIS_REST_TOKEN: database.token },
-    handleRuntimeStdio(stdout: Readable, stderr: Readable) {
-      for (const stream of [stdout, stderr]) stream.resume();
-    },
+    handleStructuredLogs() {},
   });
   onTestFinished(() => miniflare.dispose());
   const url = await miniflare.ready;

@@ -1,8 +1,7 @@
 import { readFileSync } from "node:fs";
 import { restServer, startServers } from "@redlatch/test-servers";
-import { Miniflare } from "miniflare";
 import { expect, it, onTestFinished } from "vitest";
-import { bundle, worker } from "./workerd.ts";
+import { bundle, startMiniflare, worker } from "./workerd.ts";
 
 // What "Clocks in Cloudflare Workers" in docs/reference/limits.md says, with a model of those clocks.
 
@@ -18,9 +17,8 @@ async function runScenario(scenario: string, computeMs: number, options = {}): P
   onTestFinished(() => pool.stop());
   const database = await restServer(pool.servers[0]!);
   onTestFinished(() => database.stop());
-  const miniflare = new Miniflare({
+  const miniflare = startMiniflare({
     ...worker(await bundle("computing.ts")),
-    cf: false,
     bindings: {
       DATABASE: { url: database.url, token: database.token },
       SCENARIO: scenario,

@@ -1,8 +1,7 @@
-import type { Readable } from "node:stream";
 import { type RestServer, restServer, type ServerPool, startServers } from "@redlatch/test-servers";
-import { Miniflare } from "miniflare";
+import type { Miniflare } from "miniflare";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { bundle, worker } from "./workerd.ts";
+import { bundle, startMiniflare, worker } from "./workerd.ts";
 
 // What docs/serverless/README.md says about Workers.
 
@@ -14,14 +13,8 @@ let log = "";
 beforeAll(async () => {
   pool = await startServers(3);
   databases = await Promise.all(pool.servers.map((server) => restServer(server)));
-  miniflare = new Miniflare({
-    cf: false,
-    handleRuntimeStdio(stdout: Readable, stderr: Readable) {
-      for (const stream of [stdout, stderr])
-        stream.on("data", (data) => {
-          log += data;
-        });
-    },
+  miniflare = startMiniflare({
+    handleStructuredLogs: ({ message }) => (log += `${message}\n`),
     ...worker(await bundle("platform.ts")),
     bindings: {
       UPSTASH_URLS: databases.map(({ url }) => url).join(","),

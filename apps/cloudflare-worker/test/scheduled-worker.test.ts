@@ -1,10 +1,8 @@
 import { readFileSync } from "node:fs";
-import type { Readable } from "node:stream";
 import { editText, type RestServer, restServer, startServers } from "@redlatch/test-servers";
-import { Miniflare } from "miniflare";
 import { it, type TestContext } from "vitest";
 import { Target } from "./target.ts";
-import { bundleText, worker } from "./workerd.ts";
+import { bundleText, startMiniflare, worker } from "./workerd.ts";
 
 // Runs the scheduled Worker of docs/serverless/README.md in workerd.
 
@@ -27,22 +25,19 @@ async function startServices({ onTestFinished }: TestContext) {
 
   function startWorker() {
     let log = "";
-    const miniflare = new Miniflare({
+    const miniflare = startMiniflare({
       ...worker(code),
-      cf: false,
       compatibilityFlags: [],
       unsafeTriggerHandlers: true,
       bindings: { UPSTASH_REDIS_REST_URL: database.url, UPSTASH_REDIS_REST_TOKEN: database.token },
-      handleRuntimeStdio(stdout: Readable, stderr: Readable) {
-        for (const stream of [stdout, stderr]) stream.on("data", (data) => (log += data));
-      },
+      handleStructuredLogs: ({ message }) => (log += `${message}\n`),
     });
     let stopped: Promise<void> | undefined;
     const stop = () => (stopped ??= miniflare.dispose());
     onTestFinished(stop);
     /** Resolves with "ok" or "exception" when the invocation has ended, including the work of `waitUntil`. */
     async function trigger(time: string): Promise<string> {
-      const path = `/cdn-cgi/handler/scheduled?time=${Date.parse(`2027-01-01T${time}Z`)}`;
+      const path = `/cdn-cgi/local/scheduled?time=${Date.parse(`2027-01-01T${time}Z`)}`;
       return (await fetch(new URL(path, await miniflare.ready))).text();
     }
     return { trigger, stop, readLog: () => log };

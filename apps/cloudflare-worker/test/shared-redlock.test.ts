@@ -1,7 +1,6 @@
 import { restServer, type ServerPool, startServers } from "@redlatch/test-servers";
-import { Miniflare } from "miniflare";
 import { afterAll, beforeAll, it, type TestContext } from "vitest";
-import { bundle, worker } from "./workerd.ts";
+import { bundle, startMiniflare, worker } from "./workerd.ts";
 
 const KINDS = ["lock", "permit", "reader", "writer"];
 const TTL_MS = 3_000;
@@ -20,8 +19,7 @@ async function start({ task, onTestFinished }: TestContext, options = {}, count 
   const databases = await Promise.all(
     pool.servers.slice(0, count).map((server) => restServer(server)),
   );
-  const miniflare = new Miniflare({
-    cf: false,
+  const miniflare = startMiniflare({
     ...worker(script),
     bindings: {
       DATABASES: databases.map(({ url, token }) => ({ url, token })),

@@ -1,9 +1,8 @@
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { type BuildOptions, build } from "esbuild";
-import { Miniflare } from "miniflare";
+import { convertV4MiniflareOptions, Miniflare, type V4MiniflareOptions } from "miniflare";
 
 const COMPATIBILITY = {
   compatibilityDate: "2026-04-01",
@@ -22,12 +21,8 @@ export class Workerd implements AsyncDisposable {
     bindings: Record<string, string>,
     compatibilityFlags: string[],
   ) {
-    const { log } = this;
-    this.#miniflare = new Miniflare({
-      cf: false,
-      handleRuntimeStdio(stdout: Readable, stderr: Readable) {
-        for (const stream of [stdout, stderr]) stream.on("data", (data) => log.push(String(data)));
-      },
+    this.#miniflare = startMiniflare({
+      handleStructuredLogs: ({ message }) => this.log.push(`${message}\n`),
       workers: [
         { name: "sender", ...worker(sender), serviceBindings: { APP: "app" } },
         { name: "app", ...worker(app), bindings, compatibilityFlags },
@@ -105,6 +100,10 @@ export class Workerd implements AsyncDisposable {
 interface Answer {
   readonly outcome: string;
 }
+
+/** Without `cf: false`, Miniflare would download the data for `request.cf`. */
+export const startMiniflare = (options: V4MiniflareOptions): Miniflare =>
+  new Miniflare(convertV4MiniflareOptions({ ...options, cf: false }));
 
 export const worker = (contents: string) => ({
   ...COMPATIBILITY,

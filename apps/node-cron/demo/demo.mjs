@@ -1,5 +1,3 @@
-import { register } from "node:module";
+import "../../../tests/test-servers/src/processes/register-loader.mjs";
 
-// Node 20 cannot run TypeScript. These hooks translate it.
-register("../../../tests/test-servers/src/processes/typescript-loader.mjs", import.meta.url);
 await import("./demo.ts");

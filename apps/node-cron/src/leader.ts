@@ -36,7 +36,7 @@ export class Leader {
     const lateMs = Date.now() - tick.at.getTime();
     if (lateMs > performance.now() - this.#leadsSinceMs) return "left to the leader";
     const leftMs = Math.max(0, tick.until.getTime() - Date.now());
-    // Not `AbortSignal.timeout`: Node 20 collects it as garbage if only `AbortSignal.any` refers to it.
+    // Unlike `AbortSignal.timeout`, this timer ends with the run, and its error names the cause.
     const timeLimit = new AbortController();
     const timer = setTimeout(() => timeLimit.abort(new Error("the run took too long")), leftMs);
     const running = job(tick, AbortSignal.any([leadership.signal, timeLimit.signal]));

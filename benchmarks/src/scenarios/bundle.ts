@@ -67,7 +67,7 @@ async function createBundle(code: string, external: string[]): Promise<Uint8Arra
     write: false,
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
     external,
     logLevel: "silent",
   });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { backoffMs } from "../src/waiting/backoff.ts";
 import { check } from "./seed.ts";
@@ -9,8 +9,8 @@ const part = fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true });
 const attempts = fc.oneof(fc.nat(6), fc.nat(1e6));
 const MIDDLE = 0.5;
 
-it("the wait between two attempts lies within the jitter around its base, above 0 and finite", () => {
-  check(
+it("the wait between two attempts lies within the jitter around its base, above 0 and finite", async () => {
+  await check(
     fc.property(
       positive,
       part,
@@ -30,8 +30,8 @@ it("the wait between two attempts lies within the jitter around its base, above 
   );
 });
 
-it("the wait between two attempts is based on one to ten times the requested delay, or twice the round trip", () => {
-  check(
+it("the wait between two attempts is based on one to ten times the requested delay, or twice the round trip", async () => {
+  await check(
     fc.property(positive, attempts, duration, (retryDelayMs, n, roundMs) => {
       const baseMs = backoffMs({ retryDelayMs, retryJitter: 0 }, n, roundMs, MIDDLE);
       const firstMs = Math.max(retryDelayMs, 2 * roundMs);
@@ -42,8 +42,8 @@ it("the wait between two attempts is based on one to ten times the requested del
   );
 });
 
-it("the wait between two attempts never gets shorter from attempt to attempt, and at most doubles", () => {
-  check(
+it("the wait between two attempts never gets shorter from attempt to attempt, and at most doubles", async () => {
+  await check(
     fc.property(
       positive,
       part,
@@ -63,8 +63,8 @@ it("the wait between two attempts never gets shorter from attempt to attempt, an
   );
 });
 
-it("the wait between two attempts is longer for a larger random number, unless jitter is 0", () => {
-  check(
+it("the wait between two attempts is longer for a larger random number, unless jitter is 0", async () => {
+  await check(
     fc.property(positive, attempts, part, part, (retryDelayMs, n, a, b) => {
       fc.pre(Math.abs(a - b) > 1e-6);
       const wait = (retryJitter: number, uniform: number) =>

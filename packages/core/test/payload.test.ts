@@ -1,12 +1,12 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { encodePayload, matchValue } from "../src/once/payload.ts";
 
 const MAX_BYTES = 262_144;
 const TOO_LARGE = `it has more than ${MAX_BYTES} bytes`;
 
-it("any JSON value is stored as JSON.stringify writes it", () => {
-  fc.assert(
+it("any JSON value is stored as JSON.stringify writes it", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ stringUnit: "binary" }), (value) => {
       const payload = { fingerprint: "f", value };
       expect(encodePayload(payload)).toBe(JSON.stringify(payload));

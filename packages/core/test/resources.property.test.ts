@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { normalizeResources } from "../src/base/validate.ts";
 import { check, isShowable } from "./seed.ts";
@@ -6,8 +6,8 @@ import { check, isShowable } from "./seed.ts";
 const name = fc.string({ minLength: 1, unit: "binary" });
 const names = fc.array(name, { minLength: 1, maxLength: 30 });
 
-it("the resources of a lock are the same for every order and repetition of the same names", () => {
-  check(
+it("the resources of a lock are the same for every order and repetition of the same names", async () => {
+  await check(
     fc.property(
       names.chain((all) =>
         fc.tuple(
@@ -22,8 +22,8 @@ it("the resources of a lock are the same for every order and repetition of the s
   );
 });
 
-it("the resources of a lock are the given names, each once, in the order of their code units", () => {
-  check(
+it("the resources of a lock are the given names, each once, in the order of their code units", async () => {
+  await check(
     fc.property(names, (all) => {
       const resources = normalizeResources(all);
       expect(new Set(resources)).toEqual(new Set(all));
@@ -35,19 +35,19 @@ it("the resources of a lock are the given names, each once, in the order of thei
   );
 });
 
-it("the resources of a lock are the same for a single name and for an array with that name", () => {
-  check(
+it("the resources of a lock are the same for a single name and for an array with that name", async () => {
+  await check(
     fc.property(name, (one) => {
       expect(normalizeResources(one)).toEqual(normalizeResources([one]));
     }),
   );
 });
 
-it("the resources of a lock are refused by a TypeError if one of them is wrong, whatever the others are", () => {
+it("the resources of a lock are refused by a TypeError if one of them is wrong, whatever the others are", async () => {
   const noName = fc
     .anything()
     .filter((value) => typeof value !== "string" && !Array.isArray(value) && isShowable(value));
-  check(
+  await check(
     fc.property(noName, names, fc.nat(), (value, others, at) => {
       const among = others.toSpliced(at % (others.length + 1), 0, value as string);
       for (const given of [value, [value], among]) {

@@ -1,15 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** The seed of all properties. The nightly workflow sets another one each time. */
 const seed = Number(process.env["SEED"] || 1);
 
 export const check = <Values extends unknown[]>(
-  property: fc.IPropertyWithHooks<Values>,
-  runs = 1_000,
-): void => fc.assert(property, { seed, numRuns: runs });
-
-export const checkAsync = <Values extends unknown[]>(
-  property: fc.IAsyncPropertyWithHooks<Values>,
+  property: fc.Property<Values>,
   runs = 1_000,
 ): Promise<void> => fc.assert(property, { seed, numRuns: runs });
 

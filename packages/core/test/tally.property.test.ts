@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   decideVerdict,
@@ -46,8 +46,8 @@ const READINGS = [
 ] as const;
 
 describe.each(READINGS)("%s", (_, read) => {
-  it("the result is the same for every order of the same votes, once all are in", () => {
-    check(
+  it("the result is the same for every order of the same votes, once all are in", async () => {
+    await check(
       fc.property(reordered, ([all, others]) => {
         expect(read(last(others))).toBe(read(last(all)));
         expect(read(last(all))).toBeDefined();
@@ -55,16 +55,16 @@ describe.each(READINGS)("%s", (_, read) => {
     );
   });
 
-  it("the result never changes by another vote", () => {
-    check(
+  it("the result never changes by another vote", async () => {
+    await check(
       fc.property(votes, (all) => {
         expect(new Set(firstDecision<unknown>(all, read)).size).toBe(1);
       }),
     );
   });
 
-  it("the result is the same in every order at the moment it is decided", () => {
-    check(
+  it("the result is the same in every order at the moment it is decided", async () => {
+    await check(
       fc.property(reordered, ([all, others]) => {
         expect(firstDecision<unknown>(others, read)[0]).toBe(firstDecision<unknown>(all, read)[0]);
       }),
@@ -72,8 +72,8 @@ describe.each(READINGS)("%s", (_, read) => {
   });
 });
 
-it("a round is won by a quorum of all nodes, and by no fewer", () => {
-  check(
+it("a round is won by a quorum of all nodes, and by no fewer", async () => {
+  await check(
     fc.property(votes, (all) => {
       const granted = all.filter((vote) => vote === "granted").length;
       expect(decideVerdict(last(all))).toBe(2 * granted > all.length ? "won" : "lost");
@@ -81,8 +81,8 @@ it("a round is won by a quorum of all nodes, and by no fewer", () => {
   );
 });
 
-it("a round is won by one of two attempts at most, however the nodes divide their grants between them", () => {
-  check(
+it("a round is won by one of two attempts at most, however the nodes divide their grants between them", async () => {
+  await check(
     fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 101 }), (nodes) => {
       const mine = nodes.map((toMe): Outcome => (toMe ? "granted" : "denied"));
       const other = nodes.map((toMe): Outcome => (toMe ? "denied" : "granted"));
@@ -92,8 +92,8 @@ it("a round is won by one of two attempts at most, however the nodes divide thei
   );
 });
 
-it("a round is decided no later if one more vote says the same", () => {
-  check(
+it("a round is decided no later if one more vote says the same", async () => {
+  await check(
     fc.property(votes, fc.nat(), (all, at) => {
       const better = all.with(at % all.length, "granted");
       if (decideVerdict(last(all)) === "won") expect(decideVerdict(last(better))).toBe("won");
@@ -103,8 +103,8 @@ it("a round is decided no later if one more vote says the same", () => {
   );
 });
 
-it("a round needs no more than the quorum of the configured nodes", () => {
-  check(
+it("a round needs no more than the quorum of the configured nodes", async () => {
+  await check(
     fc.property(fc.integer({ min: 1, max: 2 ** 31 }), (nodes) => {
       const quorum = quorumSize(nodes);
       expect(2 * quorum).toBeGreaterThan(nodes);

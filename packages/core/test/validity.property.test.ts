@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   deadlineAfter,
@@ -27,8 +27,8 @@ const after = (from: Instant, by: Instant): Instant => ({
   wallMs: from.wallMs + by.wallMs,
 });
 
-it("the validity of a lease is never positive once the TTL has passed by either clock", () => {
-  check(
+it("the validity of a lease is never positive once the TTL has passed by either clock", async () => {
+  await check(
     fc.property(instant, ttlMs, driftFactor, passed, (from, ttl, factor, by) => {
       const now = after(from, by);
       const isOver = by.monotonicMs >= ttl || by.wallMs >= ttl;
@@ -38,8 +38,8 @@ it("the validity of a lease is never positive once the TTL has passed by either 
   );
 });
 
-it("the validity of a lease is ttl - elapsed - drift, with the elapsed time of the faster clock", () => {
-  check(
+it("the validity of a lease is ttl - elapsed - drift, with the elapsed time of the faster clock", async () => {
+  await check(
     fc.property(instant, ttlMs, driftFactor, passed, (from, ttl, factor, by) => {
       const now = after(from, by);
       const leftMs = remainingMs(deadlineAfter(from, ttl, factor), now);
@@ -49,8 +49,8 @@ it("the validity of a lease is ttl - elapsed - drift, with the elapsed time of t
   );
 });
 
-it("the validity of a lease holds if a node's clock is fast and the client's is slow, within the drift factor", () => {
-  check(
+it("the validity of a lease holds if a node's clock is fast and the client's is slow, within the drift factor", async () => {
+  await check(
     fc.property(
       instant,
       ttlMs,
@@ -68,8 +68,8 @@ it("the validity of a lease holds if a node's clock is fast and the client's is 
   );
 });
 
-it("the validity of a lease grows with the TTL and shrinks with the drift", () => {
-  check(
+it("the validity of a lease grows with the TTL and shrinks with the drift", async () => {
+  await check(
     fc.property(
       instant,
       ttlMs,
@@ -86,8 +86,8 @@ it("the validity of a lease grows with the TTL and shrinks with the drift", () =
   );
 });
 
-it("the drift is the factor's part of the TTL, rounded up to a whole millisecond, and 2 ms", () => {
-  check(
+it("the drift is the factor's part of the TTL, rounded up to a whole millisecond, and 2 ms", async () => {
+  await check(
     fc.property(ttlMs, driftFactor, (ttl, factor) => {
       const drift = driftMs(ttl, factor);
       expect(Number.isInteger(drift)).toBe(true);
@@ -97,8 +97,8 @@ it("the drift is the factor's part of the TTL, rounded up to a whole millisecond
   );
 });
 
-it("the later of two deadlines is one of the two as it was, and leaves no less time than the other", () => {
-  check(
+it("the later of two deadlines is one of the two as it was, and leaves no less time than the other", async () => {
+  await check(
     fc.property(instant, instant, instant, (a, b, now) => {
       const later = laterDeadline(a, b, now);
       const leftMs = remainingMs(later, now);

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { keyValue, parseVote, type Vote } from "../src/base/vote.ts";
 import { CommandOptions } from "../src/nodes/command-options.ts";
 import { replyText, requestVote } from "../src/nodes/run-script.ts";
 import { READ_HOLDER } from "./scripts.ts";
-import { check, checkAsync } from "./seed.ts";
+import { check } from "./seed.ts";
 
 const MINE = "0123456789abcdef0123456789abcdef";
 const token = fc.stringMatching(/^[0-9a-f]{32}$/);
@@ -31,9 +31,9 @@ const text = fc.oneof(fc.string(), fc.string({ unit: "binary" }), nearly);
 const isGrant = (reply: string): boolean =>
   reply === "1" || new RegExp(`^held -?\\d[\\d.e+]* ${MINE}$`).test(reply);
 
-it("a reply in words is a vote of that node or an Error, and a grant only if it has the form of one", () => {
+it("a reply in words is a vote of that node or an Error, and a grant only if it has the form of one", async () => {
   let votes = 0;
-  check(
+  await check(
     fc.property(text, (reply) => {
       try {
         const vote = parseVote("redis-a", reply, MINE);
@@ -50,8 +50,8 @@ it("a reply in words is a vote of that node or an Error, and a grant only if it 
   expect(votes).toBeGreaterThan(50);
 });
 
-it("a reply in words that shows a holder gives back its token, label and time", () => {
-  check(
+it("a reply in words that shows a holder gives back its token, label and time", async () => {
+  await check(
     fc.property(token, label, remaining, (held, by, leftMs) => {
       const vote = parseVote("redis-a", `held ${leftMs} ${keyValue(held, by)}`, MINE);
       expect(vote).toHaveProperty("token", held);
@@ -65,8 +65,8 @@ it("a reply in words that shows a holder gives back its token, label and time", 
   );
 });
 
-it("a reply in words that shows a holder is a grant to that holder, and to nobody else", () => {
-  check(
+it("a reply in words that shows a holder is a grant to that holder, and to nobody else", async () => {
+  await check(
     fc.property(token, label, token, label, remaining, (mine, by, other, byOther, leftMs) => {
       const value = keyValue(mine, by);
       const reply = `held ${leftMs} ${value}`;
@@ -79,9 +79,9 @@ it("a reply in words that shows a holder is a grant to that holder, and to nobod
   );
 });
 
-it("a driver's reply is read alike as a string, as bytes, and as a number if it is one", () => {
+it("a driver's reply is read alike as a string, as bytes, and as a number if it is one", async () => {
   const toBytes = (reply: string) => new TextEncoder().encode(reply);
-  check(
+  await check(
     fc.property(fc.string({ unit: "grapheme" }), fc.maxSafeInteger(), (words, number) => {
       // A decoder takes a byte order mark away; no script sends one.
       fc.pre(!words.startsWith("\ufeff"));
@@ -120,8 +120,8 @@ it("a driver's reply is always a vote, and a grant only if it has the form of on
       "OK",
     ),
   );
-  await checkAsync(
-    fc.asyncProperty(values, async (reply) => {
+  await check(
+    fc.property(values, async (reply) => {
       const vote = await asked(() => Promise.resolve(reply));
       const granted =
         ["string", "number", "bigint"].includes(typeof reply) || reply instanceof Uint8Array
@@ -134,18 +134,14 @@ it("a driver's reply is always a vote, and a grant only if it has the form of on
 });
 
 it("a driver's failure is a failed vote with a cause, whatever it throws or rejects with", async () => {
-  await checkAsync(
-    fc.asyncProperty(
-      fc.anything({ withNullPrototype: true }),
-      fc.boolean(),
-      async (error, late) => {
-        const vote = await asked(() => {
-          if (late) return Promise.reject(error);
-          throw error;
-        });
-        expect(vote).toEqual({ node: "redis-a", outcome: "failed", cause: expect.any(Error) });
-      },
-    ),
+  await check(
+    fc.property(fc.anything({ withNullPrototype: true }), fc.boolean(), async (error, late) => {
+      const vote = await asked(() => {
+        if (late) return Promise.reject(error);
+        throw error;
+      });
+      expect(vote).toEqual({ node: "redis-a", outcome: "failed", cause: expect.any(Error) });
+    }),
   );
 });
 

@@ -72,7 +72,7 @@ describe.each([...drivers, { driver: "iovalkey", ...iovalkey }])(
       it(`by default, all of the adapter's sockets for ${setup} send keep-alive probes after 30 seconds`, async () => {
         const listDelays = await openSockets(createClient({}), { subscribes: true });
         // Each of the two connections also listens to the Sentinel.
-        if (setup.includes("Sentinel")) await expect.poll(listDelays).toHaveLength(4);
+        if (setup.includes("Sentinel")) await expect.poll(() => listDelays()).toHaveLength(4);
         await expect.poll(() => new Set(listDelays())).toEqual(new Set([30_000]));
       });
 

@@ -8,11 +8,11 @@ import {
   PeriodicExportingMetricReader,
 } from "@opentelemetry/sdk-metrics";
 import {
-  BasicTracerProvider,
   InMemorySpanExporter,
   type ReadableSpan,
   SimpleSpanProcessor,
-} from "@opentelemetry/sdk-trace-base";
+  TracerProvider,
+} from "@opentelemetry/sdk-trace";
 
 /** What the SDK of OpenTelemetry exports, kept in memory. */
 export class Telemetry {
@@ -21,8 +21,8 @@ export class Telemetry {
   readonly #meterProvider = new MeterProvider({
     readers: [new PeriodicExportingMetricReader({ exporter: this.#metrics })],
   });
-  readonly tracerProvider = new BasicTracerProvider({
-    spanProcessors: [new SimpleSpanProcessor(this.#spans)],
+  readonly tracerProvider = new TracerProvider({
+    spanProcessors: [new SimpleSpanProcessor({ exporter: this.#spans })],
   });
 
   /** Registers the SDK, as programs do when they start. */

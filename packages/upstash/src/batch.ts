@@ -45,7 +45,7 @@ function watchAborts(batch: readonly PendingCommand[]): AbortWatch {
     return { signal, stop() {} };
   }
   const controller = new AbortController();
-  // All commands use one listener, so a shared signal gets it only once. Node 20 warns of more than ten listeners.
+  // All commands use one listener, so a shared signal gets it only once.
   const onAbort = (): void => {
     rejectAborted(batch);
     if (batch.every(({ signal }) => signal.aborted)) controller.abort();

@@ -15,16 +15,8 @@ export interface Runtime {
 const require = createRequire(import.meta.url);
 const { platform, arch } = process;
 
-/** The Node version that runs the tests. Node 20 is the oldest supported version. */
-export const thisNode: Runtime = {
-  name: `Node ${process.versions.node.split(".")[0]}, which runs the tests`,
-  program: process.execPath,
-  args: [],
-};
-
-/** Another version of Node, from the package that contains its program. */
-export const node = (major: number): Runtime =>
-  runtime(`Node ${major}`, findFile(`node${major}-${platform}-${arch}`, "bin/node"));
+/** The Node that runs the tests. */
+export const node: Runtime = { name: "Node", program: process.execPath, args: [] };
 
 export const deno: Runtime = runtime(
   "Deno",
@@ -42,7 +34,7 @@ export const bun: Runtime = runtime(
 );
 
 function runtime(name: string, program: string | undefined, args: readonly string[] = []): Runtime {
-  const variable = `REDLATCH_${name.toUpperCase().replace(" ", "_")}`;
+  const variable = `REDLATCH_${name.toUpperCase()}`;
   return {
     name,
     args,

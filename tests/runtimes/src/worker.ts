@@ -1,8 +1,7 @@
 import { builtinModules } from "node:module";
 import { dirname, join } from "node:path";
-import type { Readable } from "node:stream";
 import { build } from "esbuild";
-import { Miniflare } from "miniflare";
+import { convertV4MiniflareOptions, Miniflare } from "miniflare";
 import { consumer } from "./folders.ts";
 import type { Said } from "./run-program.ts";
 
@@ -34,14 +33,10 @@ export async function withWorker<Value>(
   use: (ask: Ask, trigger: Trigger) => Promise<Value>,
 ): Promise<Value> {
   const complaints: string[] = [];
-  const miniflare = new Miniflare({
+  const options = convertV4MiniflareOptions({
     cf: false,
     unsafeTriggerHandlers: true,
-    handleRuntimeStdio(stdout: Readable, stderr: Readable) {
-      for (const stream of [stdout, stderr]) {
-        stream.on("data", (data) => complaints.push(String(data)));
-      }
-    },
+    handleStructuredLogs: ({ message }) => complaints.push(`${message}\n`),
     compatibilityDate: "2026-04-01",
     compatibilityFlags: nodejsCompat ? ["nodejs_compat"] : [],
     modules: [
@@ -52,6 +47,7 @@ export async function withWorker<Value>(
       },
     ],
   });
+  const miniflare = new Miniflare(options);
   const ask: Ask = async (told) => {
     const body = JSON.stringify(told);
     const response = await miniflare.dispatchFetch("http://worker.test/", { method: "POST", body });
@@ -60,7 +56,7 @@ export async function withWorker<Value>(
     throw new Error(`the worker answered ${response.status}: ${text}\n${complaints.join("")}`);
   };
   const trigger: Trigger = async (scheduledTime) => {
-    const url = `http://worker.test/cdn-cgi/handler/scheduled?time=${scheduledTime.getTime()}`;
+    const url = `http://worker.test/cdn-cgi/local/scheduled?time=${scheduledTime.getTime()}`;
     const response = await miniflare.dispatchFetch(url);
     const text = await response.text();
     if (!response.ok) throw new Error(`the handler failed: ${text}\n${complaints.join("")}`);

@@ -1,34 +1,31 @@
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import { buildProgram } from "../../core-tests/test/docs/run-block.ts";
 import { runProgram } from "../src/run-program.ts";
-import { node, thisNode } from "../src/runtimes.ts";
+import { node } from "../src/runtimes.ts";
 
 const advice = await buildProgram("docs/reference/limits.md", "abort-on-disconnect.ts");
 
 type Outcomes = Record<string, unknown>;
 
-describe.each([thisNode, node(24), node(26)])("on $name", (runtime) => {
-  let results: { Express: Outcomes; Fastify: Outcomes };
-  beforeAll(async () => {
-    results = JSON.parse(await runProgram(runtime, "client-disconnects.mjs", advice.href));
-  });
+let results: { Express: Outcomes; Fastify: Outcomes };
+beforeAll(async () => {
+  results = JSON.parse(await runProgram(node, "client-disconnects.mjs", advice.href));
+});
 
-  it.each(["Express", "Fastify"] as const)(
-    "in %s, the manual's signal aborts the call of a POST if and only if its client disconnects",
-    (framework) => {
-      expect(results[framework]).toMatchObject({
-        ordinary: "served",
-        answersEarly: "served",
-        leavesInMiddleware: "AbortError before the work",
-        leavesWhileWaiting: "AbortError before the work",
-        leavesWhileHolding: "AbortError during the work",
-        repeated: Array(10).fill({ outcome: "served", isKeptAlive: true }),
-      });
-    },
-  );
+it.each(["Express", "Fastify"] as const)(
+  "in %s, the manual's signal aborts the call of a POST if and only if its client disconnects",
+  (framework) => {
+    expect(results[framework]).toMatchObject({
+      ordinary: "served",
+      answersEarly: "served",
+      leavesInMiddleware: "AbortError before the work",
+      leavesWhileWaiting: "AbortError before the work",
+      leavesWhileHolding: "AbortError during the work",
+      repeated: Array(10).fill({ outcome: "served", isKeptAlive: true }),
+    });
+  },
+);
 
-  // In Express, the outcome depends on the minor version of Node: 24.16 fails the POST, and 24.22 serves it.
-  it("control: request.signal fails a POST in Fastify although the lock is free", () => {
-    expect(results.Fastify["requestSignal"]).toMatch(/^AbortError/);
-  });
+it("control: request.signal fails a POST in Fastify although the lock is free", () => {
+  expect(results.Fastify["requestSignal"]).toMatch(/^AbortError/);
 });

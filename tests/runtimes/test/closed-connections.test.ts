@@ -15,8 +15,6 @@ const KEY = "lock:job";
 const ACQUISITION = 1;
 const RELEASE = 2;
 
-const newestNode = node(26);
-
 let server: RealServer;
 let certificate: Certificate;
 
@@ -53,13 +51,13 @@ async function takeLockWithFault(runtime: Runtime, fault: Fault, faultyRequest: 
 
 /** Deno itself repeats a request after GOAWAY and REFUSED_STREAM. */
 const UNEXECUTED = [
-  { runtime: newestNode, fault: "GOAWAY" },
-  { runtime: newestNode, fault: "REFUSED_STREAM" },
+  { runtime: node, fault: "GOAWAY" },
+  { runtime: node, fault: "REFUSED_STREAM" },
   { runtime: deno, fault: "no close_notify" },
 ] as const;
 
 const EXECUTED = [
-  { runtime: newestNode, fault: "half an answer" },
+  { runtime: node, fault: "half an answer" },
   { runtime: deno, fault: "half an answer" },
 ] as const;
 
@@ -91,7 +89,7 @@ it.each(EXECUTED)(
   },
 );
 
-it.each([newestNode, deno])("on $name, a try names an untrusted certificate", async (runtime) => {
+it.each([node, deno])("on $name, a try names an untrusted certificate", async (runtime) => {
   await using database = await restServer(server);
   const chooseFault = () => undefined;
   await using gateway = await startTlsGateway(database, { certificate, chooseFault });
@@ -113,7 +111,7 @@ async function startDroppingDatabase(): Promise<RestServer> {
 }
 
 it.each([
-  { runtime: newestNode, release: "unreachable" },
+  { runtime: node, release: "unreachable" },
   { runtime: bun, release: "unreachable" },
   // Deno's `fetch` repeats the request, and returns only the second answer.
   { runtime: deno, release: "expired" },
@@ -130,7 +128,7 @@ it.each([
 it("on Deno, redlatch run succeeds if the connection of its release is reset before the answer", async () => {
   // Loads the scripts, so that the acquisition and the release take one request each.
   await using plain = await restServer(server);
-  await takeLock(newestNode, plain.url, plain.token);
+  await takeLock(node, plain.url, plain.token);
   await using database = await startDroppingDatabase();
   const env = { REDLATCH_NODES: database.url.replace("//", `//:${database.token}@`) };
   const args = ["node_modules/redlatch/dist/cli.js", "run", "job", "--", "echo", "done"];
@@ -138,7 +136,7 @@ it("on Deno, redlatch run succeeds if the connection of its release is reset bef
   expect(await server.command("EXISTS", KEY)).toBe(0);
 });
 
-it.each([newestNode, bun])("on $name, a release reports that its key is gone", async (runtime) => {
+it.each([node, bun])("on $name, a release reports that its key is gone", async (runtime) => {
   let commands = 0;
   await using database = await restServer(server, {
     changeCommand(command) {

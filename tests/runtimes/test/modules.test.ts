@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { type Compilation, compile, hover } from "../src/compile.ts";
 import { builds, consumer } from "../src/folders.ts";
 import { runProgram } from "../src/run-program.ts";
-import { bun, deno, node, thisNode } from "../src/runtimes.ts";
+import { bun, deno, node } from "../src/runtimes.ts";
 
 // `nodenext` resolves like `node16`, which is stricter: it lets no CommonJS file import an ES module.
 const ways: Pick<Compilation, "resolution" | "extension">[] = [
@@ -14,7 +14,7 @@ const ways: Pick<Compilation, "resolution" | "extension">[] = [
 ];
 
 describe.each(builds)("$name", ({ folder }) => {
-  describe.each([thisNode, node(22), node(24), node(26), deno, bun])("$name", (runtime) => {
+  describe.each([node, deno, bun])("$name", (runtime) => {
     it("a program can import and require the packages side by side", async () => {
       const said = JSON.parse(await runProgram(runtime, `${folder}/modules/import.mjs`));
       expect(said.required).toEqual(said.imported);
@@ -26,7 +26,7 @@ describe.each(builds)("$name", ({ folder }) => {
   });
 
   it("the testing tools work as Jest's jsdom loads them: as CommonJS, and without TextEncoder", async () => {
-    const onlyCommonJs = { ...node(22), args: ["--no-experimental-require-module"] };
+    const onlyCommonJs = { ...node, args: ["--no-experimental-require-module"] };
     const program = `${folder}/modules/without-text-encoder.cjs`;
     expect(await runProgram(onlyCommonJs, program)).toBe("🔒\n");
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { runProgram } from "../src/run-program.ts";
-import { bun, deno, node, thisNode } from "../src/runtimes.ts";
+import { bun, deno, node } from "../src/runtimes.ts";
 import { startBoth } from "../src/servers.ts";
 import { tested, testedSupervisedNodes } from "../src/tested.ts";
 import { runWorker } from "../src/worker.ts";
@@ -10,10 +10,7 @@ import { runWorker } from "../src/worker.ts";
 const EXCLUDED_UNTIL_RELEASE = { meanwhile: { ran: false }, afterwards: "locked" };
 
 describe.each([
-  { runtime: thisNode, drivers: [...tested["Node 20"], testedSupervisedNodes["Node 20"]] },
-  { runtime: node(22), drivers: tested["Node 22"] },
-  { runtime: node(24), drivers: tested["Node 24"] },
-  { runtime: node(26), drivers: tested["Node 26"] },
+  { runtime: node, drivers: [...tested.Node, testedSupervisedNodes.Node] },
   { runtime: deno, drivers: tested.Deno },
   { runtime: bun, drivers: [...tested.Bun, testedSupervisedNodes.Bun] },
 ])("$runtime.name", ({ runtime, drivers }) => {

@@ -9,7 +9,7 @@ import { conformanceCases } from "@redlatch/testing/conformance";
 import { afterAll, beforeAll, describe, expect, it, type TestContext } from "vitest";
 import { playIn, reports } from "../src/matrix.ts";
 import { type Remote, type RemoteClient, startRemote } from "../src/remote.ts";
-import { bun, thisNode } from "../src/runtimes.ts";
+import { bun, node } from "../src/runtimes.ts";
 import { startBoth, startOneCluster } from "../src/servers.ts";
 import { testedSupervisedNodes } from "../src/tested.ts";
 
@@ -43,7 +43,7 @@ const DEMOTIONS: Record<string, (old: RealServer, next: RealServer) => Promise<u
 
 describe.each([
   { name: "bunNode", runtime: bun, driver: testedSupervisedNodes.Bun },
-  { name: "Valkey GLIDE", runtime: thisNode, driver: testedSupervisedNodes["Node 20"] },
+  { name: "Valkey GLIDE", runtime: node, driver: testedSupervisedNodes.Node },
 ])("$name", ({ runtime, driver }) => {
   describe("cases and scenarios", () => {
     reports(startBoth, (servers) => playIn(runtime, driver, servers));
@@ -143,7 +143,7 @@ describe.each([
 describe("Valkey GLIDE with a cluster", () => {
   reports(
     startOneCluster,
-    (servers) => playIn(thisNode, "glide-cluster", servers, { casesOnly: true }),
+    (servers) => playIn(node, "glide-cluster", servers, { casesOnly: true }),
     conformanceCases,
   );
 
@@ -152,7 +152,7 @@ describe("Valkey GLIDE with a cluster", () => {
     const pool = await startCluster(3, { args: ["--cluster-require-full-coverage", "no"] });
     onTestFinished(() => pool.stop());
     const [first, , last] = pool.servers as [RealServer, RealServer, RealServer];
-    const remote = startRemote(thisNode, "glide-cluster");
+    const remote = startRemote(node, "glide-cluster");
     onTestFinished(remote.kill);
     // A shard that has only just started could be the successor of the checked one.
     for (const server of pool.servers)

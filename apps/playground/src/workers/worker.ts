@@ -9,14 +9,7 @@ import type { WorkerProcess } from "./worker-process.ts";
  * it is `late`.
  */
 export type WorkerState =
-  | "resting"
-  | "waiting"
-  | "working"
-  | "writing"
-  | "late"
-  | "releasing"
-  | "lost"
-  | "refused";
+  "resting" | "waiting" | "working" | "writing" | "late" | "releasing" | "lost" | "refused";
 
 export interface WorkerOptions {
   readonly name: string;

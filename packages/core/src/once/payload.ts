@@ -24,7 +24,7 @@ export function encodePayload(payload: Payload): string {
 }
 
 function fits(text: string): boolean {
-  // On Node 20, a Blob adds a sixth to the CPU time of a call, so a text that must fit is not measured.
+  // A Blob is slow to create, so a text that must fit is not measured.
   return text.length * MAX_BYTES_PER_UNIT <= MAX_BYTES || new Blob([text]).size <= MAX_BYTES;
 }
 

@@ -1,6 +1,6 @@
 type Resolve<Value> = (value: Value | PromiseLike<Value>) => void;
 
-/** A promise, and the function that resolves it. `Promise.withResolvers` needs Node.js 22. */
+/** A promise, and the function that resolves it. The packages use ES2023, which lacks `Promise.withResolvers`. */
 export function createDeferred<Value>(): readonly [
   promise: Promise<Value>,
   resolve: Resolve<Value>,

@@ -40,7 +40,7 @@ async function expectLocksAfter(
   program.stderr.pipe(process.stderr);
   const end = once(program, "exit");
   const lines = createInterface(program.stdout)[Symbol.asyncIterator]();
-  const readResults = async () => JSON.parse((await lines.next()).value);
+  const readResults = async () => JSON.parse((await lines.next()).value!);
 
   expect(await readResults()).toEqual(allWork);
   await event();

@@ -35,7 +35,7 @@ export async function openSocket(
 
   const unanswered: ((reply: Reply) => void)[] = [];
   let received = Buffer.alloc(0);
-  socket.on("data", (chunk) => {
+  socket.on("data", (chunk: Buffer) => {
     received = Buffer.concat([received, chunk]);
     for (let parsed = parse(received, 0); parsed; parsed = parse(received, 0)) {
       const { reply, end } = parsed;

@@ -47,12 +47,12 @@ async function startRelay() {
   const counts = { begun: 0, ended: 0 };
   const relay = createServer({ allowHalfOpen: true }, async (client) => {
     const sent: Buffer[] = [];
-    client.on("data", (data) => sent.push(data)).on("error", () => {});
+    client.on("data", (data: Buffer) => sent.push(data)).on("error", () => {});
     client.once("data", () => counts.begun++).once("close", () => counts.ended++);
     client.on("end", () => {
       const answer: Buffer[] = [];
       const server = connect(tlsPort, host).end(Buffer.concat(sent));
-      server.on("data", (data) => answer.push(data)).on("error", () => {});
+      server.on("data", (data: Buffer) => answer.push(data)).on("error", () => {});
       server.on("close", () => client.end(Buffer.concat(answer)));
     });
   }).listen(await freePort(), host);

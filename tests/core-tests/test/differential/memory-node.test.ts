@@ -1,5 +1,5 @@
 import { type ServerConnection, serverConnection, startServers } from "@redlatch/test-servers";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { BROKEN_NODES } from "./broken-nodes.ts";
 import { findDifferences } from "./comparison.ts";
@@ -43,7 +43,7 @@ const alike = (
   deviations: readonly Deviation[] = [],
   note: (run: Run) => void = () => {},
 ) =>
-  fc.asyncProperty(arbitrary, async (steps) => {
+  fc.property(arbitrary, async (steps) => {
     const run = await runOnBoth(steps, connection, twin);
     note(run);
     const differences = findDifferences(run, deviations);
@@ -68,11 +68,25 @@ describe.each(servers)("the memory node and $server", ({ server, program }) => {
     }));
 });
 
+/** Checks a property that should fail, and returns the details instead of throwing. */
+async function findFault(property: fc.Property<[readonly Step[]]>, { endOnFailure = false } = {}) {
+  const { promise, resolve } = Promise.withResolvers<fc.RunDetails<[readonly Step[]]>>();
+  const plugins = [() => ({ onAllRunsComplete: resolve })];
+  await fc.assert(property, {
+    seed: 1,
+    numRuns: 300,
+    endOnFailure,
+    plugins,
+    noDefaultPlugins: true,
+  });
+  return promise;
+}
+
 it.each(BROKEN_NODES)("the comparison notices a node that %s", (_, twin) =>
   connected(own.program, async (connection) => {
     const deviations = knownDeviations(own.server);
     const property = alike(connection, sequences(), twin, deviations);
-    const { failed } = await fc.check(property, { seed: 1, numRuns: 300, endOnFailure: true });
+    const { failed } = await findFault(property, { endOnFailure: true });
     expect(failed).toBe(true);
   }),
 );
@@ -81,7 +95,7 @@ it("the comparison finds a node with any of the faults, and shrinks up to 40 ste
   connected(own.program, async (connection) => {
     const [, twin] = BROKEN_NODES.find(([fault]) => fault.startsWith("keeps the TTL"))!;
     const property = alike(connection, sequences(), twin, knownDeviations(own.server));
-    const { counterexample } = await fc.check(property, { seed: 1, numRuns: 300 });
+    const { counterexample } = await findFault(property);
     const [steps] = counterexample ?? [[]];
     expect(steps.length).toBeGreaterThanOrEqual(2);
     expect(steps.length).toBeLessThanOrEqual(4);

@@ -35,7 +35,7 @@ it("the download frees its lock after a minute if its client stops reading", asy
   expect((await clock.runUntil(redlock.inspect("archive"))).verdict).toBe("free");
 });
 
-// From Node 24 on, `pipeline` throws for a closed response, and leaves its source open.
+// `pipeline` throws for a closed response, and leaves its source open.
 it("the download opens no file for a client that has left while it waited for the lock", async () => {
   const redlock = new Redlock([memoryNode()]);
   const earlier = await redlock.acquire("archive");

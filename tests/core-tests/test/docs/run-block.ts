@@ -56,7 +56,7 @@ export async function buildProgram(
     packages: "external",
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
     alias: toAliases([...listModules(), ...listRedlatchModules()]),
   });
   return pathToFileURL(outfile);

@@ -71,7 +71,7 @@ function bundle(source: string, alias: Record<string, string>, outfile: string):
     banner: { js: DEFINE_REQUIRE },
     format: "esm",
     platform: "node",
-    target: "node20",
+    target: "node26",
     logLevel: "error",
     alias,
   });

@@ -1,12 +1,10 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { register } from "node:module";
 import { parseArgs } from "node:util";
+import "../../../test-servers/src/processes/register-loader.mjs";
 
 // `pnpm costs` prints the tables of docs/why/costs.md. With `--write` it also updates them there.
 const { values } = parseArgs({ options: { write: { type: "boolean" } } });
 
-// These hooks let Node 20 run TypeScript.
-register("../../../test-servers/src/processes/typescript-loader.mjs", import.meta.url);
 const { measureCosts } = await import("./measure-costs.ts");
 const { simulateCosts } = await import("./simulate-costs.ts");
 const { formatTables, GUIDE, replaceTables } = await import("./tables.ts");

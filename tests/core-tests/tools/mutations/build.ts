@@ -64,7 +64,7 @@ export async function buildPrograms(
       bundle: true,
       format: "esm",
       platform: "node",
-      target: "node20",
+      target: "node26",
       logLevel: "error",
       alias: {
         "@redlatch/core": sources.path("core/src/index.ts"),

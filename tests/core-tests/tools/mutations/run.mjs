@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
-// `pnpm mutations`. Node 20 cannot run TypeScript, so the program is built first.
+// `pnpm mutations`. The program is built first.
 const outfile = new URL("../../.cache/mutations.mjs", import.meta.url);
 await build({
   entryPoints: [fileURLToPath(new URL("main.ts", import.meta.url))],
@@ -10,7 +10,7 @@ await build({
   packages: "external",
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
   logLevel: "error",
 });
 const { main } = await import(outfile.href);

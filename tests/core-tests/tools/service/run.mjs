@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { listModules, toAliases } from "../../../../scripts/workspace.mjs";
 
-// `pnpm test:service`. Node 20 cannot run TypeScript, so the program is built first, from the current sources.
+// `pnpm test:service`. The program is built first, from the current sources.
 // Each run has its own file, so that several services can be tried at once.
 const outfile = new URL(`../../.cache/service-${process.pid}.mjs`, import.meta.url);
 await build({
@@ -14,7 +14,7 @@ await build({
   alias: toAliases(listModules()),
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
   logLevel: "error",
 });
 // With this variable, ioredis would print the password.

@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 
-// `pnpm simulate`. Node 20 cannot run TypeScript, so the program is built first, from the current sources.
+// `pnpm simulate`. The program is built first, from the current sources.
 const path = (file) => fileURLToPath(new URL(file, import.meta.url));
 const outdir = path("../../.cache/simulation");
 await build({
@@ -12,7 +12,7 @@ await build({
   splitting: true,
   format: "esm",
   platform: "node",
-  target: "node20",
+  target: "node26",
   sourcemap: true,
   logLevel: "error",
   alias: {

@@ -1,6 +1,5 @@
-import { register } from "node:module";
+import "../../../test-servers/src/processes/register-loader.mjs";
 
-// `pnpm workloads`. These hooks let Node 20 run TypeScript.
-register("../../../test-servers/src/processes/typescript-loader.mjs", import.meta.url);
+// `pnpm workloads`.
 const { main } = await import("./main.ts");
 process.exitCode = await main(process.argv.slice(2));

@@ -1,7 +1,6 @@
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, inject, it } from "vitest";
-import { node, thisNode } from "../../../runtimes/src/runtimes.ts";
 import { readDocument } from "../../src/documents.ts";
 import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
@@ -13,14 +12,13 @@ const archive = inject("archive");
 const { createFolder } = useProjects();
 
 const VERSIONS = [
-  { nest: 11, schedule: 6, runtime: thisNode },
-  // On Node 20, neither Sentry's SDK nor Jest handles a `require` of Nest 12's ES modules.
-  { nest: 12, schedule: 12, runtime: node(24) },
+  { nest: 11, schedule: 6 },
+  { nest: 12, schedule: 12 },
 ];
 
-describe.each(VERSIONS)("Nest $nest", ({ nest, schedule, runtime }) => {
+describe.each(VERSIONS)("Nest $nest", ({ nest, schedule }) => {
   let project: string;
-  const start = (...args: string[]) => run(project, runtime.program, args);
+  const start = (...args: string[]) => run(project, process.execPath, args);
 
   beforeAll(async () => {
     project = createFolder();
@@ -64,7 +62,7 @@ describe.each(VERSIONS)("Nest $nest", ({ nest, schedule, runtime }) => {
     const spec = readFileSync(join(project, "suites.spec.cjs"), "utf8");
     expect(spec.replace(/\n +/g, "")).toContain(advice);
     const jest = ["--experimental-vm-modules", "node_modules/jest/bin/jest.js"];
-    const { stderr } = await execute(runtime.program, jest, { cwd: project });
+    const { stderr } = await execute(process.execPath, jest, { cwd: project });
     expect(stderr).toMatch(/Tests: +1 passed/);
   });
 });

@@ -8,10 +8,9 @@ import {
   rmSync,
   writeFileSync,
 } from "node:fs";
-import { delimiter, dirname, join } from "node:path";
+import { join } from "node:path";
 import { editText, freePort, startServers } from "@redlatch/test-servers";
 import { beforeAll, describe, expect, inject, it, onTestFinished } from "vitest";
-import { node, thisNode } from "../../../runtimes/src/runtimes.ts";
 import { readProgram } from "../../src/documents.ts";
 import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
@@ -41,18 +40,12 @@ const SETUPS: readonly Setup[] = [
 /** The version of `@swc/cli` that each version of Nest's command line accepts. */
 const SWC_CLI: Readonly<Record<number, string>> = { 10: "0.5", 11: "0.7", 12: "0.8" };
 
-/** The command line of Nest 12 needs a newer Node, and so does Jest to load its ES modules. */
-const chooseNode = ({ nest }: Setup): string => (nest >= 12 ? node(24) : thisNode).program;
-
-const toEnvironment = (setup: Setup) => ({
-  PATH: dirname(chooseNode(setup)) + delimiter + process.env["PATH"],
-  // The project's tests must create no client, and could not with this URL.
-  REDIS_URL: "redis://[",
-});
+/** The project's tests must create no client, and could not with this URL. */
+const ENVIRONMENT = { REDIS_URL: "redis://[" };
 
 async function createNestProject(setup: Setup): Promise<string> {
   const { nest, manager } = setup;
-  const env = toEnvironment(setup);
+  const env = ENVIRONMENT;
   const folder = createFolder();
   const options = ["--skip-git", "--skip-install", "--strict", `--package-manager=${manager}`];
   if (nest >= 12) options.push(`--type=${setup.type}`, "--no-observe", "--skip-skills");
@@ -104,12 +97,12 @@ function listSources({ platform, client }: Setup): Record<string, string> {
 }
 
 /** Starts the built application on a Redis server of its own. */
-async function startApplication(setup: Setup, project: string) {
+async function startApplication(project: string) {
   const pool = await startServers(1);
   onTestFinished(() => pool.stop());
   const redis = pool.servers[0]!;
   const port = await freePort();
-  const child = spawn(chooseNode(setup), ["dist/main.js"], {
+  const child = spawn(process.execPath, ["dist/main.js"], {
     cwd: project,
     env: { NO_COLOR: "1", PORT: String(port), REDIS_URL: redis.url },
   });
@@ -128,7 +121,7 @@ async function startApplication(setup: Setup, project: string) {
 describe.each(SETUPS)("Nest $nest, $type, $manager, $platform, $client", (setup) => {
   let project: string;
   const runScript = (...args: string[]) =>
-    execute("npm", ["run", ...args], { cwd: project, env: toEnvironment(setup) });
+    execute("npm", ["run", ...args], { cwd: project, env: ENVIRONMENT });
 
   beforeAll(async () => {
     project = await createNestProject(setup);
@@ -139,7 +132,7 @@ describe.each(SETUPS)("Nest $nest, $type, $manager, $platform, $client", (setup)
     async (builder) => {
       rmSync(join(project, "dist"), { recursive: true, force: true });
       await runScript("build", "--", `--builder=${builder}`);
-      const { child, redis, get, readOutput } = await startApplication(setup, project);
+      const { child, redis, get, readOutput } = await startApplication(project);
 
       await expect.poll(() => get("invoices/1")).toBe("Invoice 1");
       expect(await get("above/a")).toBe("held");

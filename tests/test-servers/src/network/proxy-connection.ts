@@ -25,8 +25,12 @@ export class ProxyConnection {
     const bytesPerSecond = () => faults.bytesPerSecond;
     const requests = new Lane(server, () => faults.requestDelayMs, bytesPerSecond);
     const replies = new Lane(client, () => faults.replyDelayMs, bytesPerSecond);
-    client.on("data", (chunk) => (this.#isForgotten ? this.cut() : requests.forward(chunk)));
-    server.on("data", (chunk) => (this.#dropsReply() ? this.cut() : replies.forward(chunk)));
+    client.on("data", (chunk: Buffer) =>
+      this.#isForgotten ? this.cut() : requests.forward(chunk),
+    );
+    server.on("data", (chunk: Buffer) =>
+      this.#dropsReply() ? this.cut() : replies.forward(chunk),
+    );
     client.on("end", () => requests.end());
     server.on("end", () => replies.end());
     for (const socket of [client, server]) {

@@ -33,7 +33,7 @@ export function rawCommand(command: RawCommand): Promise<Reply> {
     // If this process was paused, timers run first. One more turn lets it read the reply that has arrived meanwhile.
     const timer = setTimeout(() => setImmediate(giveUp), TIMEOUT_MS);
     let received: Buffer = Buffer.alloc(0);
-    socket.on("data", (chunk) => {
+    socket.on("data", (chunk: Buffer) => {
       received = Buffer.concat([received, chunk]);
       const reply = lastReply(received, requests.length);
       if (reply === undefined) return;

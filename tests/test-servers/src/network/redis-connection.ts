@@ -46,7 +46,7 @@ export class RedisConnection {
     this.#socket = socket;
     this.#received = Buffer.alloc(0);
     let cause: Error | undefined;
-    socket.on("data", (chunk) => this.#receive(chunk));
+    socket.on("data", (chunk: Buffer) => this.#receive(chunk));
     socket.on("error", (error) => {
       cause = error;
     });

@@ -8,9 +8,7 @@ export type ScriptProcess = ChildProcess & {
   readonly stderr: NonNullable<ChildProcess["stderr"]>;
 };
 
-const HOOKS = JSON.stringify(new URL("typescript-loader.mjs", import.meta.url));
-const REGISTER = `import { register } from "node:module"; register(${HOOKS});`;
-const LOADER = `data:text/javascript,${encodeURIComponent(REGISTER)}`;
+const LOADER = new URL("register-loader.mjs", import.meta.url).href;
 
 export interface ScriptOptions {
   /** Runs the file in a terminal of its own. What is written to `stdin` is typed there. */

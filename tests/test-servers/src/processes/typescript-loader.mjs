@@ -1,10 +1,9 @@
-import { readFile } from "node:fs/promises";
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { build, transform } from "esbuild";
+import { buildSync, transformSync } from "esbuild";
 
-// Module hooks that let Node 20 run TypeScript, for processes that tests start. As in the tests, imports of this
-// repository's packages use their sources. esbuild translates them, because loading the TypeScript compiler would take
-// each process several seconds on a busy machine.
+// Module hooks for the tools, and for processes that tests start. As in the tests, imports of this repository's
+// packages use their sources. esbuild translates them, because Node neither bundles nor supports decorators.
 
 const OUTPUT = { format: "esm", target: "es2022" };
 const PACKAGE_ENTRY = /\/packages\/[^/]+\/src\/index\.ts$/;
@@ -16,21 +15,21 @@ export function resolve(specifier, context, next) {
   return next(new URL(`../../../../${folder}/${name}/src/index.ts`, import.meta.url).href, context);
 }
 
-export async function load(url, context, next) {
+export function load(url, context, next) {
   if (!url.startsWith("file:") || !url.endsWith(".ts")) return next(url, context);
   const path = fileURLToPath(url);
-  const source = await (PACKAGE_ENTRY.test(url) ? bundle(path) : translate(path));
+  const source = PACKAGE_ENTRY.test(url) ? bundle(path) : translate(path);
   return { format: "module", source, shortCircuit: true };
 }
 
-async function translate(path) {
-  const { code } = await transform(await readFile(path, "utf8"), { ...OUTPUT, loader: "ts" });
+function translate(path) {
+  const { code } = transformSync(readFileSync(path, "utf8"), { ...OUTPUT, loader: "ts" });
   return code;
 }
 
 /** With one module for each package, a process starts in half the time. Other packages stay imports. */
-async function bundle(path) {
+function bundle(path) {
   const options = { entryPoints: [path], bundle: true, packages: "external", write: false };
-  const { outputFiles } = await build({ ...OUTPUT, ...options });
+  const { outputFiles } = buildSync({ ...OUTPUT, ...options });
   return outputFiles[0].text;
 }

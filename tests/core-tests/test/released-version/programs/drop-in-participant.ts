@@ -24,8 +24,7 @@ const withSemaphores =
   };
 
 export type DropInKind =
-  | `redlock ${4 | 5}`
-  | `${"" | "Redlock"}${"Mutex" | "Semaphore" | "MultiSemaphore"}`;
+  `redlock ${4 | 5}` | `${"" | "Redlock"}${"Mutex" | "Semaphore" | "MultiSemaphore"}`;
 
 const kinds: Record<DropInKind, Acquire> = {
   async "redlock 5"(key, attempts) {

@@ -1,5 +1,5 @@
 import { matrix } from "../src/matrix.ts";
-import { thisNode } from "../src/runtimes.ts";
+import { node } from "../src/runtimes.ts";
 import { tested } from "../src/tested.ts";
 
-matrix(thisNode, tested["Node 20"]);
+matrix(node, tested.Node);
