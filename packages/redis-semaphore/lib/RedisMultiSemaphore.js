@@ -1,1 +1,3 @@
-module.exports = { __esModule: true, default: require("../dist/index.cjs").MultiSemaphore };
+const { MultiSemaphore } = require("../dist/index.cjs");
+
+module.exports = { __esModule: true, default: MultiSemaphore };

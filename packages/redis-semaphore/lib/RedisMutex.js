@@ -1,1 +1,3 @@
-module.exports = { __esModule: true, default: require("../dist/index.cjs").Mutex };
+const { Mutex } = require("../dist/index.cjs");
+
+module.exports = { __esModule: true, default: Mutex };

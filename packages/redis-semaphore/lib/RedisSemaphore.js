@@ -1,1 +1,3 @@
-module.exports = { __esModule: true, default: require("../dist/index.cjs").Semaphore };
+const { Semaphore } = require("../dist/index.cjs");
+
+module.exports = { __esModule: true, default: Semaphore };

@@ -1,1 +1,3 @@
-module.exports = { __esModule: true, default: require("../dist/index.cjs").RedlockMutex };
+const { RedlockMutex } = require("../dist/index.cjs");
+
+module.exports = { __esModule: true, default: RedlockMutex };

@@ -1,1 +1,3 @@
-module.exports = { __esModule: true, default: require("../dist/index.cjs").RedlockSemaphore };
+const { RedlockSemaphore } = require("../dist/index.cjs");
+
+module.exports = { __esModule: true, default: RedlockSemaphore };
