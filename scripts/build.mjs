@@ -3,7 +3,7 @@ import { inRepository, root } from "./repository.mjs";
 import { isTurboTask, isWorkspaceInstalled } from "./tools.mjs";
 
 // The root is both the workspace and the package `redlatch`. `pnpm build` builds the workspace, and passes its arguments
-// to turbo. npm, turbo and `pnpm --filter` run this script to build only the package.
+// to turbo. npm and turbo run this script to build only the package.
 
 function buildWorkspace() {
   if (!isWorkspaceInstalled()) {
@@ -16,7 +16,6 @@ function buildWorkspace() {
 }
 
 const isPnpm = process.env.npm_config_user_agent?.startsWith("pnpm");
-const isOneOfSeveral = isTurboTask() || process.env.npm_config_recursive === "true";
 
-if (isPnpm && !isOneOfSeveral) await main(buildWorkspace);
+if (isPnpm && !isTurboTask()) await main(buildWorkspace);
 else await import("./prepare.mjs");

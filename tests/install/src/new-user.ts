@@ -23,6 +23,7 @@ export async function createNewUser(home: string): Promise<Shell> {
   }
   const isRoot = process.getuid?.() === 0;
   if (isRoot) await run(home, "chown", ["-hR", `${NOBODY}:${NOBODY}`, "."]);
+  const registry = await readRegistry();
   const env = {
     PATH: bin,
     HOME: home,
@@ -31,7 +32,8 @@ export async function createNewUser(home: string): Promise<Shell> {
     XDG_DATA_HOME: join(home, ".local/share"),
     XDG_STATE_HOME: join(home, ".local/state"),
     TMPDIR: home,
-    npm_config_registry: await readRegistry(),
+    npm_config_registry: registry,
+    pnpm_config_registry: registry,
   };
   return (cwd, lines) =>
     execute("sh", ["-ec", lines], { cwd, env, ...(isRoot && { uid: NOBODY, gid: NOBODY }) });

@@ -8,8 +8,8 @@ type Install = (project: string, packages: readonly string[]) => Promise<unknown
 
 const yarn = createRequire(import.meta.url).resolve("yarn/bin/yarn.js");
 
-/** The line that pnpm asks its user to add, such as `  - "redlatch@git+file:///repository#1a2b3c"`. */
-const ALLOWANCE = /onlyBuiltDependencies:\n {2}- ".*"/;
+/** The line that pnpm asks its user to add, such as `"redlatch@git+file:///repository#1a2b3c": true`. */
+const ALLOWANCE = /"redlatch@.*": true/;
 
 /** The package managers, by name. If one is missing, its tests fail. */
 export const packageManagers: Readonly<Record<"npm" | "yarn" | "pnpm", Install>> = {
@@ -23,7 +23,7 @@ export const packageManagers: Readonly<Record<"npm" | "yarn" | "pnpm", Install>>
       // An installation from git builds the package, which the user has to allow.
       const [allowance] = ALLOWANCE.exec(String(error)) ?? [];
       if (!allowance) throw error;
-      writeFileSync(join(project, "pnpm-workspace.yaml"), `${allowance}\n`);
+      writeFileSync(join(project, "pnpm-workspace.yaml"), `allowBuilds:\n  ${allowance}\n`);
       await install();
     }
   },

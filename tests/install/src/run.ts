@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 
 /** Settings of the npm, pnpm, turbo and vitest that run the tests. A user's terminal has none of them. */
 const OURS =
-  /^(npm_(?!config_(registry|cafile|.*proxy)$)|pnpm_|TURBO_(?!TELEMETRY)|VITEST|MODE$|NODE_ENV$|NODE_OPTIONS$)/i;
+  /^(p?npm_(?!config_(registry|cafile|.*proxy)$)|TURBO_(?!TELEMETRY)|VITEST|MODE$|NODE_ENV$|NODE_OPTIONS$)/i;
 
 const environment = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !OURS.test(name)),

@@ -4,8 +4,8 @@ import { memoryNode } from "@redlatch/testing";
 import { expect, it } from "vitest";
 import { start } from "./application.ts";
 
-// These tests run on Nest 11, so they give its modules the priorities of Nest 12.8. The packaging tier tests the real
-// version, in tests/install/test/packaging/nestjs-queues.test.ts.
+// These tests give the modules the priorities of Nest 12.8 themselves. The packaging tier tests the real queue
+// modules, in tests/install/test/packaging/nestjs-queues.test.ts.
 
 class Consumer {}
 Reflect.defineMetadata("bull:module_queue", { name: "mail" }, Consumer);

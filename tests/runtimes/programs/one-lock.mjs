@@ -5,4 +5,4 @@ import { takeLock } from "./take-lock.mjs";
 const { driver, servers } = JSON.parse(process.argv[2]);
 const { connect } = await import(`./drivers/${driver}.mjs`);
 const results = await takeLock(connect, servers);
-console.log(JSON.stringify({ version: process.versions.node, ...results }));
+console.log(JSON.stringify(results));

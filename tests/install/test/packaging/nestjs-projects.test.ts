@@ -43,17 +43,18 @@ const SWC_CLI: Readonly<Record<number, string>> = { 10: "0.5", 11: "0.7", 12: "0
 /** The project's tests must create no client, and could not with this URL. */
 const ENVIRONMENT = { REDIS_URL: "redis://[" };
 
+/** Each package finds only what its manifest names. The packages work without their build scripts. */
+const PNPM_SETTINGS = "hoist: false\nstrictDepBuilds: false\n";
+
 async function createNestProject(setup: Setup): Promise<string> {
   const { nest, manager } = setup;
-  const env = ENVIRONMENT;
   const folder = createFolder();
   const options = ["--skip-git", "--skip-install", "--strict", `--package-manager=${manager}`];
   if (nest >= 12) options.push(`--type=${setup.type}`, "--no-observe", "--skip-skills");
-  await run(folder, "pnpm", ["dlx", `@nestjs/cli@${nest}`, "new", "app", ...options], env);
+  await run(folder, "pnpm", ["dlx", `@nestjs/cli@${nest}`, "new", "app", ...options], ENVIRONMENT);
 
   const project = join(folder, "app");
-  // Each package then finds only what its manifest names.
-  if (manager === "pnpm") appendFileSync(join(project, ".npmrc"), "hoist=false\n");
+  if (manager === "pnpm") appendFileSync(join(project, "pnpm-workspace.yaml"), PNPM_SETTINGS);
   const packages = [
     archive,
     setup.client,
@@ -62,7 +63,7 @@ async function createNestProject(setup: Setup): Promise<string> {
     `@swc/cli@${SWC_CLI[nest]}`,
     "@swc/core",
   ];
-  await run(project, manager, ["add", ...packages], env);
+  await run(project, manager, ["add", ...packages], ENVIRONMENT);
   for (const [file, code] of Object.entries(listSources(setup))) {
     const adapted =
       setup.type === "cjs" && code.includes('.js";') ? editText(code, [/\.js";/g, '";']) : code;

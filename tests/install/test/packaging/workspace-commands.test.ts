@@ -120,7 +120,7 @@ it("`pnpm lint` passes, and fails on a fault that is only a warning for biome", 
   await expect(shell("pnpm lint")).rejects.toThrow("noUnusedVariables");
 });
 
-it.each(["npm run build", "pnpm --filter redlatch build"])(
+it.each(["npm run build", "pnpm build --filter=redlatch"])(
   "`%s` builds only the package redlatch",
   async (command) => {
     await shell(`rm -rf dist packages/core/dist && ${command}`);
