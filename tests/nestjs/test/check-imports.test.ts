@@ -60,11 +60,12 @@ it.each([
   },
 );
 
+/** Nest 12 itself reads the `constructor` of each value. */
 const strictProxy = new Proxy(
   {},
   {
     get(_, key) {
-      if (key === "constructor" || key === "prototype") throw new Error(`no property ${key}`);
+      if (key === "prototype") throw new Error(`no property ${key}`);
     },
   },
 );
