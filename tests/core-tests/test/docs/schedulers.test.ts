@@ -213,7 +213,8 @@ it.each([
     const redlock = new Redlock([memoryNode()]);
     const outcomes: string[] = [];
     async function work() {
-      await new Promise((resolve) => setTimeout(resolve, 3_000));
+      // `shutdown()` waits for five seconds.
+      await new Promise((resolve) => setTimeout(resolve, 7_000));
       outcomes.push(await redlock.using("second", () => "finished").catch(({ code }) => code));
     }
     const calls: Promise<unknown>[] = [];
@@ -232,7 +233,7 @@ it.each([
       if (awaited === "the pending calls") await Promise.allSettled(calls);
       await redlock.close({ drain: true });
     }
-    await Promise.all([stop(), vi.advanceTimersByTimeAsync(5_000)]);
+    await Promise.all([stop(), vi.advanceTimersByTimeAsync(10_000)]);
     expect(outcomes).toEqual([outcome]);
   },
 );
