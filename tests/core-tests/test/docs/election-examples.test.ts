@@ -27,8 +27,8 @@ function runExample(file: string, scope: Record<string, unknown>, pauseMs: numbe
     [/^(import|declare) .*$/gm, ""],
     ["1_000", String(pauseMs)],
   );
-  const code = ts.transpile(`(async () => {${body}})()`, { target: ts.ScriptTarget.ES2022 });
-  return new Function(...Object.keys(scope), `return ${code}`)(...Object.values(scope));
+  const code = ts.transpile(`return (async () => {${body}})()`, { target: ts.ScriptTarget.ES2022 });
+  return new Function(...Object.keys(scope), code)(...Object.values(scope));
 }
 
 let controller: AbortController;

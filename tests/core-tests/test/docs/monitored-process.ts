@@ -4,10 +4,10 @@ import { fileURLToPath } from "node:url";
 import { metrics } from "@opentelemetry/api";
 import type { MeterProvider } from "@opentelemetry/sdk-metrics";
 import { once, Redlock } from "@redlatch/core";
-import { freePort, pollUntil } from "@redlatch/test-servers";
+import { editText, freePort, pollUntil } from "@redlatch/test-servers";
 import { type MemoryNode, memoryNode, virtualClock } from "@redlatch/testing";
 import { register } from "prom-client";
-import { onTestFinished, vi } from "vitest";
+import { onTestFinished } from "vitest";
 import { runBlock } from "./run-block.ts";
 
 export const GUIDE = "docs/operations/monitoring.md";
@@ -96,9 +96,12 @@ type Measure = (redlock: Redlock) => void;
 
 async function startOpenTelemetry(redlock: Redlock, folder: string) {
   const port = await freePort();
-  vi.stubEnv("OTEL_EXPORTER_PROMETHEUS_HOST", "127.0.0.1");
-  vi.stubEnv("OTEL_EXPORTER_PROMETHEUS_PORT", `${port}`);
-  await runBlock(GUIDE, "serve-metrics.ts", folder);
+  await runBlock(GUIDE, "serve-metrics.ts", folder, (code) =>
+    editText(code, [
+      "PrometheusExporter()",
+      `PrometheusExporter({ host: "127.0.0.1", port: ${port} })`,
+    ]),
+  );
   onTestFinished(async () => {
     await (metrics.getMeterProvider() as MeterProvider).shutdown();
     metrics.disable();

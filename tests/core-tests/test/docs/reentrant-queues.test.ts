@@ -13,7 +13,7 @@ type CreateLoader = (
   loadBatch: (ids: readonly string[]) => Promise<string[]>,
 ) => DataLoader<string, string>;
 
-const guide = await runBlock<{ addToPQueue: Add; addToFastq: Add; createLoader: CreateLoader }>(
+const guide = await runBlock<{ addToFastq: Add; createLoader: CreateLoader }>(
   "docs/guides/nested-locks.md",
   "queues.ts",
 );
@@ -48,11 +48,9 @@ async function runHolderAndStranger(add: Add): Promise<string[]> {
   return order;
 }
 
-const pQueue = new PQueue({ concurrency: 1 });
 const fastQueue = fastq.promise((job: Job) => job(), 1);
 
 describe.each<[string, Add, Add]>([
-  ["p-queue", (job) => pQueue.add(job), guide.addToPQueue],
   ["fastq", (job) => fastQueue.push(job), guide.addToFastq],
   ["DataLoader", addToBatch((load) => new DataLoader(load)), addToBatch(guide.createLoader)],
 ])("with %s", (_, addUnbound, addBound) => {
@@ -63,4 +61,9 @@ describe.each<[string, Add, Add]>([
   it("a stranger's job waits for the holder if it is bound as in the guide to nested locks", async () => {
     expect(await runHolderAndStranger(addBound)).toEqual(["holder", "stranger"]);
   });
+});
+
+it("p-queue binds a stranger's job by itself, so the job waits for the holder", async () => {
+  const queue = new PQueue({ concurrency: 1 });
+  expect(await runHolderAndStranger((job) => queue.add(job))).toEqual(["holder", "stranger"]);
 });
