@@ -28,3 +28,6 @@ export const packageManagers: Readonly<Record<"npm" | "yarn" | "pnpm", Install>>
     }
   },
 };
+
+/** pnpm skips the build scripts of dependencies, and by default fails if it has skipped one. */
+export const WITHOUT_BUILDS = "strictDepBuilds: false\n";

@@ -2,6 +2,7 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, inject, it } from "vitest";
 import { readDocument } from "../../src/documents.ts";
+import { WITHOUT_BUILDS } from "../../src/package-managers.ts";
 import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
 import { execute, run } from "../../src/run.ts";
@@ -24,6 +25,7 @@ describe.each(VERSIONS)("Nest $nest", ({ nest, schedule }) => {
     project = createFolder();
     cpSync(join(repository, "tests/install/nestjs/packages"), project, { recursive: true });
     writeFileSync(join(project, "package.json"), "{}");
+    writeFileSync(join(project, "pnpm-workspace.yaml"), WITHOUT_BUILDS);
     await run(project, "pnpm", [
       "add",
       archive,

@@ -12,6 +12,7 @@ import { join } from "node:path";
 import { editText, freePort, startServers } from "@redlatch/test-servers";
 import { beforeAll, describe, expect, inject, it, onTestFinished } from "vitest";
 import { readProgram } from "../../src/documents.ts";
+import { WITHOUT_BUILDS } from "../../src/package-managers.ts";
 import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
 import { execute, run } from "../../src/run.ts";
@@ -43,8 +44,8 @@ const SWC_CLI: Readonly<Record<number, string>> = { 10: "0.5", 11: "0.7", 12: "0
 /** The project's tests must create no client, and could not with this URL. */
 const ENVIRONMENT = { REDIS_URL: "redis://[" };
 
-/** Each package finds only what its manifest names. The packages work without their build scripts. */
-const PNPM_SETTINGS = "hoist: false\nstrictDepBuilds: false\n";
+/** Each package finds only what its manifest names. */
+const PNPM_SETTINGS = `hoist: false\n${WITHOUT_BUILDS}`;
 
 async function createNestProject(setup: Setup): Promise<string> {
   const { nest, manager } = setup;

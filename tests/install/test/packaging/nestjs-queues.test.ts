@@ -1,6 +1,7 @@
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, inject, it } from "vitest";
+import { WITHOUT_BUILDS } from "../../src/package-managers.ts";
 import { useProjects } from "../../src/projects.ts";
 import { repository } from "../../src/repository.ts";
 import { run } from "../../src/run.ts";
@@ -69,6 +70,7 @@ describe.each(VERSIONS)(
       project = createFolder();
       cpSync(join(repository, "tests/install/nestjs/queues"), project, { recursive: true });
       writeFileSync(join(project, "package.json"), "{}");
+      writeFileSync(join(project, "pnpm-workspace.yaml"), WITHOUT_BUILDS);
       await run(project, "pnpm", [
         "add",
         archive,
