@@ -45,7 +45,7 @@ addEventListener("hashchange", () => {
   shown = show(shown.session.player.speed);
 });
 
-for (let lastMs = await nextFrame(); ; ) {
+for (let lastMs = await nextFrame(); ;) {
   const nowMs = await nextFrame();
   await shown.session.player.play(Math.min(nowMs - lastMs, LONGEST_FRAME_MS));
   shown.page.update();

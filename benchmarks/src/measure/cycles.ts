@@ -35,7 +35,7 @@ export async function runCycles(locker: Locker, wish: CycleWish): Promise<CycleS
   const startMs = performance.now();
   const endMs = startMs + wish.durationMs;
   const lane = async (key: string): Promise<void> => {
-    for (let nowMs = performance.now(); nowMs < endMs; ) {
+    for (let nowMs = performance.now(); nowMs < endMs;) {
       try {
         const release = await locker.acquire(key);
         await release();

@@ -84,7 +84,7 @@ describe.each([
       const request = open(client);
       const requests: Promise<string>[] = [];
       async function serve(durationMs: number): Promise<void> {
-        for (const endMs = performance.now() + durationMs; performance.now() < endMs; ) {
+        for (const endMs = performance.now() + durationMs; performance.now() < endMs;) {
           requests.push(request(`order:${requests.length}`).catch(() => "refused"));
           await sleep(REQUEST_GAP_MS);
         }

@@ -32,7 +32,7 @@ export async function settleSplitVote(
   limitMs: number,
 ): Promise<Lease | Failure> {
   const endMs = performance.now() + limitMs;
-  for (let lastRival: string | undefined; ; ) {
+  for (let lastRival: string | undefined; ;) {
     const startMs = performance.now();
     const result = await attempt(untilSplit);
     if (!(result instanceof Failure) || result.code !== "RESOURCE_HELD") return result;

@@ -36,7 +36,7 @@ export async function shrink(
     return true;
   };
   const removeGroups = async (size: number): Promise<void> => {
-    for (let from = 0; from < smallest.faults.length; ) {
+    for (let from = 0; from < smallest.faults.length;) {
       const isRemoved = await without(from, size);
       if (!isRemoved) from += size;
     }

@@ -94,7 +94,7 @@ export function drawRestarts(
 ): readonly PlannedRestart[] {
   const chance = new Chance(seed);
   const restarts: PlannedRestart[] = [];
-  for (let atMs = 0; ; ) {
+  for (let atMs = 0; ;) {
     const afterMs = chance.whole(1_000, 2_500);
     const downMs = chance.whole(0, chance.pick([50, 50, 50, 2 * ttlMs]));
     // One process races the keys, or comes soon after them. The other one finds out whether they stay.
