@@ -125,3 +125,15 @@ it.each([
   expect(checkWrongOrder({})).toThrow(REFUSAL);
   expect(checkWrongOrder(changes)).not.toThrow();
 });
+
+it("the check reads no property of a value, which can be a Proxy that throws", async () => {
+  const get = vi.fn();
+  const value = { provide: "proxy", useValue: new Proxy({}, { get }) };
+  const { app } = await start({ imports: [inMemory(), globalModule(value, BullExplorer, Mailer)] });
+  const [core, root, own, queues] = app.get(ModulesContainer).values();
+  get.mockClear();
+  expect(() => checkImports(new Map([core, root, queues, own].entries()) as never)).toThrow(
+    REFUSAL,
+  );
+  expect(get).not.toHaveBeenCalled();
+});

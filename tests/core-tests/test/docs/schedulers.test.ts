@@ -213,7 +213,7 @@ it.each([
     const redlock = new Redlock([memoryNode()]);
     const outcomes: string[] = [];
     async function work() {
-      // `shutdown()` waits for five seconds.
+      // The job outlasts `shutdown()`, which waits up to five seconds.
       await new Promise((resolve) => setTimeout(resolve, 7_000));
       outcomes.push(await redlock.using("second", () => "finished").catch(({ code }) => code));
     }
