@@ -160,8 +160,14 @@ it("an abstention is recognised in the words of Valkey GLIDE", async () => {
   expect(await lock()).toBe(PAUSE_MS);
 });
 
-it.each(["NOPERM No permissions to access a key", "ERR EVAL is disabled"])(
-  "locks go on if the reading gets %s, and it is repeated only once a second",
+it.each([
+  "NOPERM No permissions to access a key",
+  "ERR EVAL is disabled",
+  "ERR for redis cluster, eval/evalsha number of keys can't be negative or zero",
+  "DENIED by the proxy",
+  "invalid request",
+])(
+  "locks go on if the first reading gets %s, and it is repeated only once a second",
   async (message) => {
     const server = startRun("same");
     server.replies["EVAL"] = new Error(message);
@@ -171,6 +177,49 @@ it.each(["NOPERM No permissions to access a key", "ERR EVAL is disabled"])(
     expect([await lock(), await lock(), countReadings(server)]).toEqual([0, 0, 2]);
   },
 );
+
+describe("on a node that has never given a reading", () => {
+  /** After a reconnection, the scripts abstain until the server is read or has refused that. */
+  async function reconnectTo(reply: unknown) {
+    const server = startRun("same");
+    server.replies["EVAL"] = reply;
+    const connected = await connectTo(server);
+    await pass(5_000);
+    connected.lose();
+    await connected.reconnect();
+    return connected;
+  }
+
+  it("locks go on after a reconnection if the reading is refused in unknown words", async () => {
+    const { lock } = await reconnectTo(new Error("ERR the number of keys can't be zero"));
+    expect(await lock()).toBe(0);
+  });
+
+  it.each([
+    LOADING,
+    "BUSY Redis is busy running a script",
+    "READONLY You can't write against a read only replica.",
+    "MASTERDOWN Link with MASTER is down",
+    "CLUSTERDOWN The cluster is down",
+    "TRYAGAIN Multiple keys request during rehashing of slot",
+    "An error was signalled by the server - ClusterDown: The cluster is down",
+    "Command timed out",
+  ])("no lock is granted while the reading gets %s", async (message) => {
+    const { lock } = await reconnectTo(new Error(message));
+    expect(await lock()).not.toBe(0);
+  });
+
+  it("a reading that is lost with its connection is no refusal", async () => {
+    const server = startRun("old");
+    server.replies["EVAL"] = never;
+    const { lock, lose, reconnect } = await connectTo(server);
+    await lock();
+    await pass(5_000);
+    lose();
+    await reconnect(startRun("new"));
+    expect(await lock()).toBe(PAUSE_MS);
+  });
+});
 
 describe.each([
   {

@@ -1,9 +1,7 @@
 import type { Command } from "@redlatch/core";
 import {
   isAbstention,
-  isForbidden,
   isLoading,
-  isUnsupported,
   type LostKeysCheck,
   markNeedsResend,
   type ServerCheck,
@@ -14,6 +12,7 @@ import { GRACE_MS, POLL_MS } from "../time-limits.ts";
 import { evictionError, quarantineError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
 import { type Eviction, type Reading, type Run, readServer } from "./reading.ts";
+import { isRefusal } from "./refusal.ts";
 import type { Contact, ServerHistory } from "./server-history.ts";
 
 /** How often a server that may evict is read while it gets new locks. */
@@ -200,7 +199,7 @@ export class CheckedServer implements Contact {
   async #readAndNote(key: string): Promise<void> {
     const sentMs = performance.now();
     this.#askedMs = sentMs;
-    const reading = await readServer(this.#master, key).catch(ignoreRefusal);
+    const reading = await this.#readUnlessRefused(key);
     // A faster reading may have chosen another shard as the checked one.
     if (this.#mayLeadToOtherShard(key)) return;
     this.#readMs = performance.now();
@@ -208,6 +207,14 @@ export class CheckedServer implements Contact {
     this.#eviction = reading?.eviction;
     this.#servers.noteReading(this.#history, this, key, reading ?? {});
     this.noteAnswer(key, sentMs);
+  }
+
+  #readUnlessRefused(key: string): Promise<Reading | undefined> {
+    return readServer(this.#master, key).catch((error) => {
+      const isUnreadNode = this.#servers.key === undefined && !this.#master.isLost?.();
+      if (!isRefusal(error, { isUnreadNode })) throw error;
+      return undefined;
+    });
   }
 
   /** Waits for a reading until it is overdue, because it may have gone to a shard that is down. */
@@ -250,7 +257,7 @@ export class CheckedServer implements Contact {
     checkedReading: Promise<void> | undefined,
   ): Promise<Reading | undefined> {
     if (!this.#mayLeadToOtherShard(key)) return undefined;
-    const shard = await readServer(this.#master, key).catch(ignoreRefusal);
+    const shard = await this.#readUnlessRefused(key);
     if (!shard?.run) return undefined;
     // Outside a Cluster, a late reading may be on its way to this same server, over a slow connection of a pool.
     if (!shard.run.isInCluster) await checkedReading?.catch(() => {});
@@ -268,9 +275,3 @@ export class CheckedServer implements Contact {
 
 const isTooFull = (eviction: Eviction | undefined, { refusedRisk }: ServerCheck): boolean =>
   eviction !== undefined && eviction.risk >= (refusedRisk ?? Infinity);
-
-/** Locks go on if an ACL or the server refuses the reading itself. After any other error, the server stays in doubt. */
-function ignoreRefusal(error: unknown): undefined {
-  if (!isForbidden(error) && !isUnsupported(error)) throw error;
-  return undefined;
-}

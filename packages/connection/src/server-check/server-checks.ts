@@ -104,6 +104,7 @@ export class ServerChecks {
       address: isInCluster ? name : undefined,
       send: (command, key) => connection.driver.send(command, key),
       readEndMs: () => connection.silentSinceMs,
+      isLost: () => !connection.driver.isReady,
     });
   }
 
