@@ -14,7 +14,15 @@ export const countReadings = ({ commands }: FakeServer) => commands.filter(isRea
 /** A server that answers readings, and follows the options of an acquisition. */
 export function startRun(
   id: string,
-  { ageMs = 0, formerMaster = "", hasBacklog = true, mode = "standalone", loadedKeys = 0 } = {},
+  {
+    ageMs = 0,
+    formerMaster = "",
+    hasBacklog = true,
+    mode = "standalone",
+    loadedKeys = 0,
+    role = "master",
+    aof = ["aof_enabled:0"],
+  } = {},
 ) {
   const startMs = performance.now() - ageMs;
   const readInfo = () =>
@@ -22,12 +30,13 @@ export function startRun(
       `redis_mode:${mode}`,
       `run_id:${id}`,
       `uptime_in_seconds:${Math.floor((performance.now() - startMs) / 1_000)}`,
+      `role:${role}`,
       `master_replid:${id}`,
       `master_replid2:${formerMaster || 0}`,
       `second_repl_offset:${formerMaster ? 1 : -1}`,
       `repl_backlog_active:${Number(hasBacklog)}`,
       `rdb_last_load_keys_loaded:${loadedKeys}`,
-      "aof_enabled:0",
+      ...aof,
     ].join("\r\n");
   const acquire = (command: Command) => {
     const expected = command.includes("expects") ? command[command.indexOf("expects") + 1]! : "";

@@ -36,6 +36,57 @@ it.each([
   expect(await lock()).toBe(0);
 });
 
+describe("a server with an append-only file", () => {
+  const describeAof = (size: number, rewriteSeconds = -1) => [
+    "aof_enabled:1",
+    `aof_last_rewrite_time_sec:${rewriteSeconds}`,
+    `aof_base_size:${size}`,
+  ];
+  const LOADED = { aof: describeAof(88) };
+
+  async function restart(before: RunOptions, after: RunOptions) {
+    const connected = await connectTo(startRun("old", before));
+    await pass(HOUR_MS);
+    await connected.lock();
+    await pass(100);
+    connected.lose();
+    await connected.reconnect(startRun("new", after));
+    return connected;
+  }
+
+  it("abstains only for the time of the holders after it has loaded the file", async () => {
+    const { lock } = await restart({ aof: describeAof(0) }, LOADED);
+    expect(await lock()).toBe(2_000);
+    await pass(2_000);
+    expect(await lock()).toBe(0);
+  });
+
+  it.each([
+    { if: "the old run wrote no file", before: {}, after: LOADED },
+    { if: "the new run has found no file", after: { aof: describeAof(0) } },
+    { if: "the new run has rewritten the file", after: { aof: describeAof(88, 0) } },
+    { if: "the new run does not describe its file", after: { aof: ["aof_enabled:1"] } },
+    { if: "the new run was promoted", after: { ...LOADED, formerMaster: "old" } },
+    { if: "the new run is a replica", after: { ...LOADED, role: "slave" } },
+    {
+      if: "the new run began before the old one's last answer",
+      after: { ...LOADED, ageMs: 5_000 },
+    },
+  ])("keeps the whole pause if $if", async ({ before = LOADED, after }) => {
+    const { lock } = await restart(before, after);
+    expect(await lock()).toBeGreaterThanOrEqual(PAUSE_MS - 100);
+  });
+
+  it("does not shorten the pause of an earlier restart that has lost the file", async () => {
+    const { lock, lose, reconnect } = await restart(LOADED, { aof: describeAof(0) });
+    await lock();
+    await pass(1_000);
+    lose();
+    await reconnect(startRun("third", LOADED));
+    expect(await lock()).toBe(PAUSE_MS - 1_000);
+  });
+});
+
 it("the time in which a server has hung counts towards the pause", async () => {
   const old = startRun("old");
   const { lock, send, lose, reconnect } = await connectTo(old);

@@ -10,6 +10,10 @@ export interface Run {
   readonly latestStartMs: number;
   /** False if it is known to have started without data, so that it was ready immediately. */
   readonly mayHaveLoaded: boolean;
+  /** Whether it writes an append-only file. */
+  readonly hasAof: boolean;
+  /** Whether its data is known to come from the append-only file that it has loaded at its start. */
+  readonly hasLoadedAof: boolean;
   /** Changes at each start and promotion, and also when a master gets its first replica. */
   readonly replicationId: string | undefined;
   /** Whether the server has had a replica lately, so that the next one will not change its replication ID. */
@@ -59,6 +63,8 @@ function parseRun(info: string, sentMs: number): Run | undefined {
     earliestStartMs: sentMs - uptimeMs - 1_000,
     latestStartMs: performance.now() - Math.max(0, uptimeMs - 1_000),
     mayHaveLoaded: !hasStartedEmpty(info),
+    hasAof: readField(info, "aof_enabled") === "1",
+    hasLoadedAof: hasLoadedAof(info),
     replicationId: readField(info, "master_replid"),
     hasBacklog: readField(info, "repl_backlog_active") === "1",
     formerMasterId: info.includes(NEVER_PROMOTED) ? undefined : readField(info, "master_replid2"),
@@ -68,6 +74,13 @@ function parseRun(info: string, sentMs: number): Run | undefined {
 /** Redis 6 does not say how many keys it has loaded. */
 const hasStartedEmpty = (info: string): boolean =>
   readField(info, "rdb_last_load_keys_loaded") === "0" && readField(info, "aof_enabled") === "0";
+
+/** A rewrite also gives the file a size. A server that is or was a replica has its data from its master. */
+const hasLoadedAof = (info: string): boolean =>
+  Number(readField(info, "aof_base_size")) > 0 &&
+  readField(info, "aof_last_rewrite_time_sec") === "-1" &&
+  readField(info, "role") === "master" &&
+  info.includes(NEVER_PROMOTED);
 
 const readField = (info: string, name: string): string | undefined =>
   new RegExp(`^${name}:(\\S+)`, "m").exec(info)?.[1];

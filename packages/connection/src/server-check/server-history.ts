@@ -158,7 +158,8 @@ export class ServerHistory {
     // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
     // an idle connection to a dead or demoted master may have lasted until now.
     const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
-    this.#noteChange(restartMs, restartMs);
+    const hasKeptLocks = this.#hasLoadedKnownRun(run);
+    if (!hasKeptLocks) this.#noteChange(restartMs, restartMs);
     const loadedMs = Math.min(performance.now(), this.#estimateLoadedMs(run));
     this.#readyMs = this.address === undefined ? loadedMs : loadedMs + CLUSTER_START_MS;
     if (!known) return;
@@ -168,8 +169,13 @@ export class ServerHistory {
       this.#replacedMs = run.latestStartMs;
       return;
     }
-    if (restartMs <= this.answeredMs) this.#noteFailover(this);
+    if (!hasKeptLocks && restartMs <= this.answeredMs) this.#noteFailover(this);
     this.#replacedMs = isSameConnection ? performance.now() : contact.openedMs;
+  }
+
+  /** Whether `run` is a restart of the known one from its append-only file. */
+  #hasLoadedKnownRun({ hasLoadedAof, latestStartMs }: Run): boolean {
+    return this.run?.hasAof === true && hasLoadedAof && latestStartMs > this.answeredMs;
   }
 
   /** A server does not say when it has finished loading, and its uptime includes that time. */
