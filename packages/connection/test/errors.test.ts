@@ -63,7 +63,7 @@ it.each([...CLOSINGS, REFUSED_OR_CLOSED])(
     const {
       isRefusedOrClosed: _,
       describeRefusedClient: __,
-      markQuarantined: ___,
+      markPaused: ___,
       ...kinds
     } = errorKinds;
     const classify = (text: string) => ({

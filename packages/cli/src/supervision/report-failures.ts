@@ -14,7 +14,7 @@ export function reportFailures(redlock: Redlock, terminal: Terminal): void {
     say(terminal, `${node} fails: ${reasonText(cause)}`);
   };
   redlock.on("nodeFailed", report);
-  // A server that returns from an outage into a quarantine causes no second `nodeFailed`.
+  // A server that returns from an outage into the quarantine of a restart guard causes no second `nodeFailed`.
   redlock.on("attempt", ({ votes }) => {
     for (const vote of votes) {
       if (vote.outcome === "failed" && vote.quarantinedMs && down.has(vote.node)) report(vote);

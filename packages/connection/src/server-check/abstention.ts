@@ -1,10 +1,10 @@
-import { LOCKS_AT_RISK, markQuarantined } from "@redlatch/core/internal";
+import { LOCKS_AT_RISK, markPaused } from "@redlatch/core/internal";
 import type { Eviction } from "./reading.ts";
 
 /** The error of a node whose server has restarted or failed over. */
-export function quarantineError(leftMs: number): Error {
+export function quarantineError(leftMs: number, noticedMs: number): Error {
   const why = `quarantined for another ${leftMs} ms: it has restarted or failed over, and may have forgotten locks that are still in use. Wait, or turn this pause off with restartGuard: false`;
-  return markQuarantined(new Error(why), leftMs);
+  return markPaused(new Error(why), leftMs, noticedMs);
 }
 
 /** The error of a server that is about to evict. It begins like that of a full server, and has the same effects. */

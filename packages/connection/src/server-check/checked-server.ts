@@ -163,7 +163,7 @@ export class CheckedServer implements Contact {
   #findAbstention(check: ServerCheck, eviction: Eviction | undefined): Error | undefined {
     if (eviction && isTooFull(eviction, check)) return evictionError(eviction);
     const leftMs = this.#pauseLeftMs(check, performance.now());
-    return leftMs > 0 ? quarantineError(Math.ceil(leftMs)) : undefined;
+    return leftMs > 0 ? quarantineError(Math.ceil(leftMs), this.#history.noticedMs) : undefined;
   }
 
   #pauseLeftMs({ pauseMs, wait }: ServerCheck, nowMs: number): number {

@@ -40,6 +40,7 @@ export class ServerHistory {
   #latestChangeMs = -Infinity;
   #replacedMs = -Infinity;
   #readyMs = -Infinity;
+  #noticedMs = -Infinity;
   /** When the server last rejected a reading because it was loading its data. */
   #loadingMs = -Infinity;
   #isClosed = false;
@@ -71,6 +72,11 @@ export class ServerHistory {
   /** When the server was ready after the last restart that this process has noticed. */
   get readyMs(): number {
     return this.#readyMs;
+  }
+
+  /** When this process has noticed the last restart or failover. */
+  get noticedMs(): number {
+    return this.#noticedMs;
   }
 
   /** Whether all its connections have ended so long ago that no holder is likely to ask about them. */
@@ -147,6 +153,7 @@ export class ServerHistory {
 
   /** Notes that the known run has taken the place of the one that `former` knows. */
   noteSuccession(former: ServerHistory): void {
+    this.#noticedMs = performance.now();
     this.#noteFailover(former);
     this.#replacedMs = this.#known?.contact.openedMs ?? performance.now();
   }
@@ -155,6 +162,7 @@ export class ServerHistory {
     const known = this.#known;
     const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
     if (ends.length === 0) return;
+    this.#noticedMs = performance.now();
     // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
     // an idle connection to a dead or demoted master may have lasted until now.
     const restartMs = Math.min(run.latestStartMs, Math.max(...ends));

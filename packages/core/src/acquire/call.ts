@@ -1,6 +1,7 @@
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { decideVerdict } from "../base/tally.ts";
 import type { Place } from "../line/place.ts";
+import { findBlockingPauseMs } from "../nodes/server-check.ts";
 import type { Turn } from "../queue/turn.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
@@ -54,6 +55,12 @@ export abstract class Call {
     this.resources = policy.outerCall?.resources ?? primitive.resources;
     this.nextPrimitive = primitive;
     this.#place = place;
+  }
+
+  /** For how long the pauses of the nodes rule out a lock, according to the last attempt. Undefined if they do not. */
+  get blockingPauseMs(): number | undefined {
+    const { engine, settings, previous } = this;
+    return findBlockingPauseMs(previous?.votes ?? [], engine.nodeGroup.nodes.length, settings);
   }
 
   /** Whether the call keeps waiting if an attempt fails. It then has time to save commands when it undoes that. */
@@ -139,7 +146,8 @@ export abstract class Call {
   #nextResultMs(): number {
     const { engine, settings, wait } = this;
     const timeoutMs = roundTimeoutMs(engine.nodeGroup.nodes, settings);
-    return Math.min(wait.leftMs(), longestBackoffMs(settings, timeoutMs)) + 2 * timeoutMs;
+    const delayMs = this.blockingPauseMs ?? longestBackoffMs(settings, timeoutMs);
+    return Math.min(wait.leftMs(), delayMs) + 2 * timeoutMs;
   }
 
   /** Lets the kind of lock choose what to ask for next. Returns whether that follows immediately. */

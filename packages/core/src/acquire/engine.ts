@@ -22,6 +22,8 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
+  /** Wakes the calls that sleep through a pause in batches. Thousands at once would time out behind each other. */
+  readonly pauseTimer: SharedTimer;
   /** Calls of `using`, from their wait to their release. */
   readonly runningWork: WaitGroup;
   /** The ID of the latest run of each scheduled job, by its name. */
@@ -37,6 +39,7 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
     fencingTokens: new FencingTokenSource(),
     activeWaits: new LinkedList(),
     timer,
+    pauseTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
     leases,
     leaseCount: new WaitGroup(),
     restartWatch: RestartWatch.ifNeeded(nodeGroup, settings, leases, timer),

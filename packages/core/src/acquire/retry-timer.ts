@@ -74,9 +74,13 @@ export class RetryTimer {
     if (this.#isSleeping) this.#onMessage();
   }
 
-  /** The delay that the line asks for, or else a backoff. It is shorter if the lock will be free sooner. */
+  /**
+   * The rest of a pause that rules out any lock, the delay that the line asks for, or else a backoff. The last two are
+   * shorter if the lock will be free sooner.
+   */
   chooseDelayMs(failure: FailedAttempt, { visitMs, hasTicket }: LineAdvice = NO_LINE): number {
-    const { settings, policy } = this.#call;
+    const { settings, policy, blockingPauseMs } = this.#call;
+    if (blockingPauseMs !== undefined) return blockingPauseMs;
     const uniform = settings.random.uniform();
     const usualMs = visitMs ?? this.#backOff(failure, uniform);
     // In a line, a waiter that no node has granted has only been kept back for others.
@@ -106,21 +110,22 @@ export class RetryTimer {
    * @param ahead - How many waiters are ahead in the line, for the event `waiting`.
    */
   async sleep(delayMs: number, ahead = 0): Promise<void> {
-    const { engine, primitive, wait } = this.#call;
+    const { engine, primitive, wait, blockingPauseMs } = this.#call;
     const sleepMs = Math.min(delayMs, wait.leftMs());
     const { resources } = primitive;
     // A listener of the event may already interrupt it.
     this.#isSleeping = true;
     engine.nodeGroup.events.emit("waiting", { resources, delayMs: sleepMs, ahead });
-    if (!this.#hasMessage)
-      await wait.sleep(sleepMs, (wake) => {
-        this.#wake = wake;
-      });
+    const keepWake = (wake: () => void): void => {
+      this.#wake = wake;
+    };
+    const options = blockingPauseMs === undefined ? undefined : { timer: engine.pauseTimer };
+    if (!this.#hasMessage) await wait.sleep(sleepMs, keepWake, options);
     this.#isSleeping = false;
   }
 
   #backOff(failure: FailedAttempt, uniform: number): number {
-    // A quarantine lasts for seconds, so the delay need not grow step by step.
+    // The quarantine of a restart guard lasts for seconds, so the delay need not grow step by step.
     if (isBlockedByQuarantine(failure)) this.#failures = FAILURES_UNTIL_LONGEST;
     const attemptMs = attemptDurationMs(this.#call, failure);
     const delayMs = backoffMs(this.#call.settings, this.#failures++, attemptMs, uniform);

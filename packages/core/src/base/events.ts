@@ -65,7 +65,7 @@ export interface RedlockEvents {
   handedOver: { readonly resources: readonly string[] };
   /** The work of a call of `once` has returned, but its value was not stored. The call throws this error. */
   notStored: { readonly resources: readonly string[]; readonly error: ResultNotStoredError };
-  /** A node gave no usable answer. Emitted once until the node recovers. */
+  /** A node gave no usable answer. Emitted once until the node recovers, and again when a pause begins. */
   nodeFailed: { readonly node: string; readonly cause: Error };
   /**
    * A failed node answers again. A node that was refusing acquisitions, for example because it was out of memory,

@@ -75,6 +75,12 @@ export class FailureWarning {
     if (lastMs > firstMs + PARTIAL_FAILURE_SPAN_MS) this.#print(vote);
   }
 
+  /** Warns immediately that the node's server was replaced. The outage before that is over. */
+  notePause(vote: FailedVote): void {
+    this.noteAnswer();
+    if (this.#isWanted) this.#host.warnings.printPause(vote, "nodeFailed");
+  }
+
   /** Notes that the node has denied an acquisition. A process that only waits for a holder gets no other answer. */
   noteDenial(): void {
     if (this.#rejections && this.#nowMs() > this.#rejections.lastMs + DENIAL_COUNTS_AFTER_MS)

@@ -1,5 +1,6 @@
 import type { ServerCheck } from "../base/redis-node.ts";
 import { reactsToRestarts, type Settings } from "../base/settings.ts";
+import { quorumSize } from "../base/tally.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
 import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 
@@ -9,10 +10,22 @@ export type Purpose = "work" | "result" | "record";
 /** For how long a node abstains after a restart or failover, so that the locks that it has forgotten can expire. */
 const chooseQuarantineMs = ({ ttlMs, maxPauseMs }: Settings): number => Math.min(ttlMs, maxPauseMs);
 
+/** What is left of the nodes' pauses. The quarantine of a restart guard does not count: `trustNodes` can end it early. */
+const listPausesMs = (votes: readonly Vote[], { restartGuard }: Settings): number[] =>
+  restartGuard ? [] : votes.flatMap((vote) => (vote as FailedVote).quarantinedMs ?? []);
+
 /** How long it takes until the first pause after a restart or failover ends. Infinity if no node has one. */
-export function untilPauseEndsMs(votes: readonly Vote[], { restartGuard }: Settings): number {
-  if (restartGuard) return Infinity;
-  return Math.min(...votes.map((vote) => (vote as FailedVote).quarantinedMs ?? Infinity));
+export const untilPauseEndsMs = (votes: readonly Vote[], settings: Settings): number =>
+  Math.min(...listPausesMs(votes, settings));
+
+/** For how long the pauses alone rule out a majority. Undefined if the other nodes could make one. */
+export function findBlockingPauseMs(
+  votes: readonly Vote[],
+  nodes: number,
+  settings: Settings,
+): number | undefined {
+  const longestFirst = listPausesMs(votes, settings).sort((first, second) => second - first);
+  return longestFirst[nodes - quorumSize(nodes)];
 }
 
 /** A class, for the reason that `shortLived` gives. */
