@@ -115,12 +115,16 @@ export class RealServer implements AsyncDisposable {
    * written it, and if the new persistence reads the same kind of file. Both append-only kinds do.
    *
    * @param options - `disk: "kept"` restores the data that `keepDisk` has copied, as after a power failure.
+   *   `disk: "empty"` deletes all data.
    */
-  async restart(options: { persistence?: Persistence; disk?: "kept" } = {}): Promise<void> {
+  async restart(
+    options: { persistence?: Persistence; disk?: "kept" | "empty" } = {},
+  ): Promise<void> {
     const persistence = options.persistence ?? this.#persistence;
     await this.kill();
-    if (options.disk) await copyData(this.#keptDisk, this.#dataDirectory);
-    if (!keepsData(this.#persistence, persistence)) await removeData(this.#dataDirectory);
+    if (options.disk === "kept") await copyData(this.#keptDisk, this.#dataDirectory);
+    if (options.disk === "empty" || !keepsData(this.#persistence, persistence))
+      await removeData(this.#dataDirectory);
     this.#persistence = persistence;
     this.#program = await this.#launch({
       name: this.name,
