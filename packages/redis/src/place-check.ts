@@ -10,6 +10,7 @@ import {
 import type { Command } from "@redlatch/core";
 import { isInSubscriberMode, looksLikeServerError, mayBeForbidden } from "@redlatch/core/internal";
 import { type Client, PLAIN_REPLY } from "./client.ts";
+import { ClientTurns } from "./client-turns.ts";
 import { compareOrigin, describeMismatch, type Origin } from "./origin.ts";
 import { watchCommands } from "./watch-commands.ts";
 
@@ -32,6 +33,8 @@ const IN_TRANSACTION = new Error("the client is in a transaction");
 export class PlaceCheck {
   readonly #client: Client;
   readonly #origin: Origin;
+  /** A question can fail on our connection long before the user's has taken or answered its part. */
+  readonly #turns: ClientTurns;
   /** What is known so far. It decides while the client cannot answer. */
   #isElsewhere: boolean;
   /** Whether the client may have moved since the last question. */
@@ -45,6 +48,7 @@ export class PlaceCheck {
   constructor(client: Client, { isLent }: { isLent: boolean }) {
     this.#client = client;
     this.#origin = compareOrigin(client);
+    this.#turns = new ClientTurns(client);
     const matches = Object.values(this.#origin);
     this.#isElsewhere = matches.includes("other");
     const mayHaveSelected = client.isOpen && !isLent;
@@ -100,10 +104,12 @@ export class PlaceCheck {
   #ask({ own, key }: LockRequest): void {
     let userError: unknown;
     const sendAsUser = (command: Command): Promise<unknown> =>
-      this.#sendAsUser(command).catch((error) => {
-        userError = error;
-        throw error;
-      });
+      this.#turns
+        .run(() => this.#sendAsUser(command))
+        .catch((error) => {
+          userError = error;
+          throw error;
+        });
     const end = haveSameKeys(own, sendAsUser, key).then(
       (areSame) => {
         if (this.#question === question) this.#isElsewhere = !areSame;
@@ -138,11 +144,8 @@ export class PlaceCheck {
   }
 
   async #sendAsUser(command: Command): Promise<unknown> {
-    const client = this.#client;
-    // In the offline queue, the command would keep `close()` waiting for a server that is down.
-    if (!client.isReady) await new Promise((resolve) => client.once("ready", resolve));
     if (this.#isInTransaction) throw IN_TRANSACTION;
-    const reply = await client.sendCommand(command, PLAIN_REPLY);
+    const reply = await this.#client.sendCommand(command, PLAIN_REPLY);
     // The transaction is older than the node.
     if (reply === "QUEUED") throw IN_TRANSACTION;
     return reply;

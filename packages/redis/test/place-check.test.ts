@@ -233,3 +233,56 @@ it("a client whose database is NaN may select database 0", async () => {
   await client.select(0);
   await lockThrice(node);
 });
+
+const OUT_OF_MEMORY = "OOM command not allowed when used memory > 'maxmemory'.";
+
+async function failTwentyLocks(node: RedisNode, own: FakeClient, rejection: string): Promise<void> {
+  own.refuse(rejection);
+  for (let count = 0; count < 20; count++)
+    expect(await peek(askForLock(node))).toMatchObject({ message: rejection });
+}
+
+it.each([OUT_OF_MEMORY, "NOPERM No permissions to access a key"])(
+  "questions that fail with %s leave no listeners on a client that reconnects, and only one is sent later",
+  async (rejection) => {
+    const { client, node, own } = await createNode();
+    client.fail(new Error("Socket closed unexpectedly"));
+    const listeners = client.listenerCount("ready");
+    await failTwentyLocks(node, own, rejection);
+    expect(client.listenerCount("ready")).toBe(listeners);
+    client.open();
+    await vi.advanceTimersByTimeAsync(0);
+    expect(countQuestions(client)).toBe(1);
+  },
+);
+
+it("questions that fail on our connection do not pile up in the queue of a blocked client", async () => {
+  const { client, node, own } = await createNode();
+  const deliver = client.holdReply();
+  await failTwentyLocks(node, own, OUT_OF_MEMORY);
+  expect(countQuestions(client)).toBe(1);
+  deliver(0);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(countQuestions(client)).toBe(2);
+});
+
+it("after failed questions, the first grant is refused if the client reconnects to another database", async () => {
+  const { client, node, own } = await createNode();
+  client.fail(new Error("Socket closed unexpectedly"));
+  await failTwentyLocks(node, own, OUT_OF_MEMORY);
+  own.answer = client.answer = answerApart;
+  const reply = askForLock(node);
+  expect(await peek(reply)).toBe("pending");
+  client.open();
+  expect(await peek(reply)).toMatchObject({ message: REFUSAL });
+});
+
+it("a question follows the commands that the user sends when the client is ready again", async () => {
+  const { client, node } = await createNode();
+  client.on("ready", () => client.sendCommand(["AUTH", "secret"]));
+  client.fail(new Error("Socket closed unexpectedly"));
+  await peek(askForLock(node));
+  client.open();
+  await vi.advanceTimersByTimeAsync(0);
+  expect(client.commandNames).toEqual(["AUTH", "EVAL"]);
+});
