@@ -2,6 +2,7 @@ import {
   describeRefusedClient,
   errorFields,
   errorText,
+  hideEcho,
   isClosedWithoutReason,
   isConnectTimeout,
   isRefusedOrClosed,
@@ -25,12 +26,8 @@ export const STILL_CONNECTING: string =
 /** Removes a refused login from a driver's error. A server that does not know the command repeats its arguments. */
 export function hidePassword(error: unknown): void {
   const fields = errorFields(error);
-  const echo = /, with args beginning with:.*/;
   delete fields.command;
-  if (fields.message && echo.test(fields.message)) {
-    fields.message = fields.message.replace(echo, "");
-    fields.stack = fields.stack?.replace(echo, "");
-  }
+  hideEcho(fields as Error);
   if (fields.lastNodeError) hidePassword(fields.lastNodeError);
 }
 

@@ -1,8 +1,8 @@
 import { hideSecret } from "../runtime/hide-secret.ts";
 import { editMessage, visitErrors } from "./visit-errors.ts";
 
-/** A server that does not know a command repeats its first arguments, and may cut a token short. */
-const REPEATED_BY_SERVER = /(unknown command .eval(?:sha)?.), with args beginning with:.*/gi;
+/** What precedes a server's echo of a script. The echo may cut a token short, so it is removed as a whole. */
+const UNKNOWN_SCRIPT_COMMAND = "unknown command .eval(?:sha)?.";
 
 /** The client of Upstash adds the whole command to each message. */
 const REPEATED_BY_CLIENT = /, command was: .*/g;
@@ -18,7 +18,7 @@ const LEAST_TOKEN_LENGTH = 16;
 export function hideArguments(thrown: unknown, value = ""): void {
   const [token = ""] = value.split(":", 1);
   const removeArguments = (text: string): string => {
-    const rest = text.replace(REPEATED_BY_SERVER, "$1").replace(REPEATED_BY_CLIENT, "");
+    const rest = cutEcho(text, UNKNOWN_SCRIPT_COMMAND).replace(REPEATED_BY_CLIENT, "");
     return token.length >= LEAST_TOKEN_LENGTH ? rest.replaceAll(token, "***") : rest;
   };
   visitErrors(thrown, (error) => {
@@ -27,4 +27,18 @@ export function hideArguments(thrown: unknown, value = ""): void {
     hideSecret(error, "args");
     editMessage(error, removeArguments);
   });
+}
+
+/** Removes a server's echo of any command from an error's message and stack. */
+export function hideEcho(error: Error): void {
+  editMessage(error, (text) => cutEcho(text, ""));
+}
+
+/**
+ * Cuts off the first arguments of a command, which a server repeats if it does not know the command.
+ *
+ * @param lead - A pattern for the text before the echo, which stays.
+ */
+function cutEcho(text: string, lead: string): string {
+  return text.replace(new RegExp(`(${lead}), with args beginning with:.*`, "gi"), "$1");
 }
