@@ -34,3 +34,4 @@ export { KnownServers } from "./server-check/known-servers.ts";
 export { Subscriber } from "./subscriber.ts";
 export { Supervisor } from "./supervisor.ts";
 export { GRACE_MS, OPEN_TIMEOUT_MS, SILENCE_MS } from "./time-limits.ts";
+export { UserBacklog } from "./user-backlog.ts";

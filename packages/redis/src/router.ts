@@ -1,5 +1,6 @@
 import {
   after,
+  attach,
   computeHashSlot,
   isWorkerd,
   notSent,
@@ -10,6 +11,7 @@ import {
   STILL_CONNECTING,
   Subscriber,
   type Supervisor,
+  UserBacklog,
 } from "@redlatch/connection";
 import type { Command } from "@redlatch/core";
 import {
@@ -127,10 +129,15 @@ export class Router {
         // The command was not executed. The driver finds the new place of the key, but would neither wait for the
         // replicas nor check the server. If that matters, it only gets a command that makes it update its slots.
         const needsOwnConnection = this.#replication || (options.serverCheck && isMoved(error));
+        const backlog = getRedirectionBacklog(master);
+        const { key } = options;
         if (!needsOwnConnection)
-          return driver.sendCommand(options.key, IS_READONLY, command, PLAIN_REPLY);
-        await driver.sendCommand(options.key, IS_READONLY, ["PTTL", options.key]);
-        if (this.#findMaster(options.key) !== master) return this.send(command, options, name);
+          return backlog.send(
+            () => driver.sendCommand(key, IS_READONLY, command, PLAIN_REPLY),
+            error,
+          );
+        await backlog.send(() => driver.sendCommand(key, IS_READONLY, ["PTTL", key]), error);
+        if (this.#findMaster(key) !== master) return this.send(command, options, name);
       }
       if (!isNotSent(error) || master.isOpen) throw error;
       // The pool no longer needed that client and closed it before our connection was open.
@@ -201,3 +208,10 @@ export class Router {
     }
   }
 }
+
+/**
+ * The commands that a master has redirected. They wait in the cluster's offline queue while its client reconnects. An
+ * `abortSignal` is no way out: node-redis 5.11 removes a command from that queue twice if it also has a timeout.
+ */
+const getRedirectionBacklog = (master: Client): UserBacklog =>
+  attach(master, "redirections", () => new UserBacklog());

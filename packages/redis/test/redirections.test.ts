@@ -1,5 +1,5 @@
 import { computeHashSlot } from "@redlatch/connection";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { type NodeRedisNodeOptions, nodeRedisNode } from "../src/index.ts";
 import { FakeClient, FakeCluster, FakePool, peek, SCRIPT, sendScript } from "./fake-client.ts";
 
@@ -68,4 +68,24 @@ it("a master that is loading opens no further connection, because a cluster find
 it("a node over a cluster keeps a lock's other keys in its slot, so that no script spans two", () => {
   const node = nodeRedisNode(new FakeCluster());
   expect(computeHashSlot(node.colocate!("fence:a}", "a}"))).toBe(computeHashSlot("a}"));
+});
+
+it.each([
+  ["redirected scripts", {}],
+  ["requests to update the slots", { minReplicas: 1 }],
+])("%s do not pile up in a cluster that cannot pass them on", async (_, options) => {
+  const { cluster, node } = await createRefusedNode(MOVED, options);
+  const reconnection = Promise.withResolvers<number>();
+  cluster.answer = () => reconnection.promise;
+  for (let count = 0; count < 1_100; count++) sendScript(node);
+  await vi.advanceTimersByTimeAsync(3_000);
+  sendScript(node);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(await peek(sendScript(node))).toMatchObject({ message: MOVED });
+  expect(cluster.calls).toHaveLength(1_101);
+
+  reconnection.resolve(1);
+  await vi.advanceTimersByTimeAsync(0);
+  await peek(sendScript(node));
+  expect(cluster.calls).toHaveLength(1_102);
 });
