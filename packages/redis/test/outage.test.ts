@@ -1,0 +1,38 @@
+import { Redlock } from "@redlatch/core";
+import { pollUntil, startServers } from "@redlatch/test-servers";
+import { expect, it, onTestFinished } from "vitest";
+import { nodeRedisNode } from "../src/index.ts";
+import { answering, closing, drivers } from "./drivers.ts";
+
+it.each(drivers)(
+  "locks that a full server rejects add no listeners to a client of $driver that waits to reconnect",
+  async ({ createClient }) => {
+    const pool = await startServers(1);
+    onTestFinished(() => pool.stop());
+    const server = pool.servers[0]!;
+    const client = closing(
+      createClient({ url: server.url, socket: { reconnectStrategy: 60_000 } }),
+    );
+    await client.connect();
+    const node = nodeRedisNode(client);
+    const redlock = new Redlock([node], { nodeTimeoutMs: 10_000 });
+    redlock.on("nodeFailed", () => {});
+    onTestFinished(() => redlock.close());
+
+    let hasFailedToReconnect = false;
+    client.on("error", (error) => {
+      if (error.code === "ECONNREFUSED") hasFailedToReconnect = true;
+    });
+    await server.kill();
+    await pollUntil("the client has failed to reconnect", async () => hasFailedToReconnect);
+    await server.restart();
+    await server.command("CONFIG", "SET", "maxmemory", "1");
+    await answering(node);
+
+    const listeners = client.listenerCount("ready");
+    for (let index = 0; index < 20; index++)
+      await expect(redlock.tryUsing(`job:${index}`, () => {})).rejects.toThrow(/OOM/);
+    expect(client.isReady).toBe(false);
+    expect(client.listenerCount("ready")).toBe(listeners);
+  },
+);
