@@ -5,6 +5,7 @@ import type { UserClient } from "./driver.ts";
 import { refuseGrant, refuseLock } from "./errors.ts";
 import { isWorkerd } from "./runtime/per-request.ts";
 import { warnOnce } from "./runtime/warn.ts";
+import { UserBacklog } from "./user-backlog.ts";
 
 /** Whether the user's connection can stand in for one of ours that has failed with `cause`. */
 export function canFallBack(client: UserClient, cause: unknown): boolean {
@@ -19,6 +20,7 @@ const createCheckError = (cause: unknown): Error =>
 /** Sends commands over the user's own connection while the server turns ours away, as after `client.auth()`. */
 export class Fallback {
   readonly #client: UserClient;
+  readonly #backlog = new UserBacklog();
   #wasInDatabase = false;
   #wasUsed = false;
 
@@ -32,7 +34,11 @@ export class Fallback {
   }
 
   /** @param loginError - Why our own connection cannot be used. Thrown if the user's connection is no better. */
-  async send(command: Command, key: string, loginError: unknown): Promise<unknown> {
+  send(command: Command, key: string, loginError: unknown): Promise<unknown> {
+    return this.#backlog.send(() => this.#sendWithCheck(command, key, loginError), loginError);
+  }
+
+  async #sendWithCheck(command: Command, key: string, loginError: unknown): Promise<unknown> {
     if (!this.#wasInDatabase) await this.#checkDatabase(key, loginError);
     this.#wasUsed = true;
     // Sent together, so that no select() comes between them.

@@ -166,3 +166,25 @@ it("each check of the database uses a new key beside the lock's, and accepts a r
   expect(one).toEqual(["EVAL", IS_IN_DATABASE.lua, "1", expect.stringMatching(/^a:./), "3"]);
   expect(two).not.toEqual(one);
 });
+
+it.each(["before", "after"])(
+  "commands do not pile up on a user's connection that blocks %s its database is checked",
+  async (when) => {
+    const { client, send } = superviseRefused();
+    if (when === "after") await peek(send());
+    const unblocking = Promise.withResolvers<number>();
+    const sendAsUser = vi.spyOn(client, "send").mockReturnValue(unblocking.promise);
+    for (let count = 0; count < 1_100; count++) send();
+    await vi.advanceTimersByTimeAsync(3_000);
+    send();
+    await vi.advanceTimersByTimeAsync(1_000);
+    sendAsUser.mockClear();
+    expect(await peek(send())).toMatchObject({ code: "NOT_SENT", cause: { message: WRONGPASS } });
+    expect(sendAsUser).not.toHaveBeenCalled();
+
+    sendAsUser.mockRestore();
+    unblocking.resolve(1);
+    await vi.advanceTimersByTimeAsync(0);
+    expect(await peek(send())).toBe("shared");
+  },
+);
