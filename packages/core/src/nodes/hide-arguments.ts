@@ -1,4 +1,5 @@
 import { hideSecret } from "../runtime/hide-secret.ts";
+import { cutEcho } from "./server-echo.ts";
 import { editMessage, visitErrors } from "./visit-errors.ts";
 
 /** What precedes a server's echo of a script. The echo may cut a token short, so it is removed as a whole. */
@@ -27,18 +28,4 @@ export function hideArguments(thrown: unknown, value = ""): void {
     hideSecret(error, "args");
     editMessage(error, removeArguments);
   });
-}
-
-/** Removes a server's echo of any command from an error's message and stack. */
-export function hideEcho(error: Error): void {
-  editMessage(error, (text) => cutEcho(text, ""));
-}
-
-/**
- * Cuts off the first arguments of a command, which a server repeats if it does not know the command.
- *
- * @param lead - A pattern for the text before the echo, which stays.
- */
-function cutEcho(text: string, lead: string): string {
-  return text.replace(new RegExp(`(${lead}), with args beginning with:.*`, "gi"), "$1");
 }

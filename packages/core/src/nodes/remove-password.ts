@@ -1,7 +1,8 @@
+import { cutEcho } from "./server-echo.ts";
 import { editMessage, visitErrors } from "./visit-errors.ts";
 
-/** A server that does not know a command repeats its arguments. */
-const REPEATED_LOGIN = /(unknown command .(?:auth|hello).), with args beginning with:.*/gi;
+/** What precedes a server's echo of a login. */
+const UNKNOWN_LOGIN_COMMAND = "unknown command .(?:auth|hello).";
 
 /** Deno's `URL` and Node's `fetch` repeat a URL that they refuse. */
 const REPEATED_URL = /(Invalid URL|parse URL|URL that includes credentials)(?:: | from ).*/g;
@@ -22,7 +23,7 @@ function removeLogin(error: Error & { readonly command?: { readonly name?: strin
   // The name stays, because the program's own commands are rejected with the same object.
   const name = error.command?.name;
   if (name === "auth" || name === "hello") Reflect.set(error, "command", { name, args: [] });
-  editMessage(error, (text) => text.replace(REPEATED_LOGIN, "$1"));
+  editMessage(error, (text) => cutEcho(text, UNKNOWN_LOGIN_COMMAND));
 }
 
 function removeUrl(error: Error & { readonly code?: unknown }): void {
