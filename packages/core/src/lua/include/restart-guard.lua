@@ -3,7 +3,6 @@
 -- quarantine. If the marker is missing, too new or that of another server, the node abstains from new locks.
 --
 -- Options: `guard` is the setup, which is `<maxTtlMs>:` or `<maxTtlMs>-durable:`. `quarantine` is its length in ms.
---- @include server-check
 
 -- The shortest quarantine with fencing. An old token may have been 10 s ahead of the clock, and a new one may be 10 s
 -- behind. The other 10 s are for differences between the nodes' clocks.
@@ -55,21 +54,14 @@ local function readMarker(key, setup)
   return marker
 end
 
--- Calls `acquire(ahead)` and returns its results: the reply, and the number of the key that is taken.
---
--- A node that abstains leaves all free keys to others. It still names a holder. If there is none, it replies with the
--- error `UNGUARDED <server id>`, or with that of server-check.lua.
-local function acquireWithGuard(markerKey, options, ahead, acquire)
-  local marker = options.guard and readMarker(markerKey, options.guard)
-  local quarantineMs = marker and tonumber(options.quarantine)
-  local isQuarantined = marker and marker.ageMs < quarantineMs
-  local abstention = isQuarantined and redis.error_reply(UNGUARDED .. marker.serverId) or checkServer(options)
-  local reply, taken = acquire(abstention and math.huge or ahead)
-  if abstention and not taken then return abstention end
+-- Returns the error `UNGUARDED <server id>` while the node is in quarantine.
+local function checkQuarantine(marker, options)
+  return marker.ageMs < tonumber(options.quarantine) and redis.error_reply(UNGUARDED .. marker.serverId)
+end
 
-  -- The time is removed from the marker when not even the quarantine of a client with fencing can last any longer.
-  if marker and marker.nowMs and marker.ageMs > quarantineMs + FENCES_LOST_MS then
-    redis.call('SET', markerKey, marker.expected)
+-- Removes the time from the marker when not even the quarantine of a client with fencing can last any longer.
+local function removeOldTime(key, marker, options)
+  if marker.nowMs and marker.ageMs > tonumber(options.quarantine) + FENCES_LOST_MS then
+    redis.call('SET', key, marker.expected)
   end
-  return reply, taken
 end

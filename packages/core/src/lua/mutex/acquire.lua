@@ -22,7 +22,7 @@ if #KEYS == 1 and #ARGV == 2 then return (setKeys(KEYS, value, ttl, 0)) end
 
 --- @include arguments
 --- @include acquire-keys
---- @include restart-guard
+--- @include abstention
 --- @include visit
 local options = readOptions(ARGV)
 local keys = splitKeys(KEYS, options)
@@ -32,7 +32,7 @@ local function takeLock(ahead)
 end
 
 local function acquire(ahead)
-  return acquireWithGuard(keys.marker, options, ahead, takeLock)
+  return acquireOrAbstain(keys.marker, options, ahead, takeLock)
 end
 
 local visit = readVisit(keys.lines, options)

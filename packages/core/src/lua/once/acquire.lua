@@ -7,7 +7,7 @@
 --        line feed come first.
 --- @include arguments
 --- @include acquire-keys
---- @include restart-guard
+--- @include abstention
 --- @include result-record
 local lock, fence, recordKey, marker = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local value, ttl = ARGV[1], ARGV[2]
@@ -24,5 +24,5 @@ local function readAndTakeLock(ahead)
   return prependRecord(reply, record), taken
 end
 
-local reply = acquireWithGuard(marker, options, 0, readAndTakeLock)
+local reply = acquireOrAbstain(marker, options, 0, readAndTakeLock)
 return reply

@@ -10,7 +10,7 @@
 --        first. With a line, a denial begins with the status of that (include/visit.lua).
 --- @include arguments
 --- @include acquire-keys
---- @include restart-guard
+--- @include abstention
 --- @include visit
 local value, ttl = ARGV[1], ARGV[2]
 local options = readOptions(ARGV)
@@ -68,7 +68,7 @@ local function takePermits(ahead)
 end
 
 local function acquire(ahead)
-  return acquireWithGuard(keys.marker, options, ahead, takePermits)
+  return acquireOrAbstain(keys.marker, options, ahead, takePermits)
 end
 
 local visit = readVisit(keys.lines, options)

@@ -8,7 +8,7 @@
 --        With a line, a denial begins with the status of that (include/visit.lua).
 --- @include arguments
 --- @include readers
---- @include restart-guard
+--- @include abstention
 --- @include visit
 local lock, readers, waitingWriters = KEYS[1], KEYS[2], KEYS[3]
 local value, ttlMs = ARGV[1], tonumber(ARGV[2])
@@ -36,7 +36,7 @@ local function addReader(ahead, hasWriterBehind)
 end
 
 local function acquire(holdsAhead, hasWriterBehind)
-  return acquireWithGuard(keys.marker, options, holdsAhead, function(ahead)
+  return acquireOrAbstain(keys.marker, options, holdsAhead, function(ahead)
     return addReader(ahead, hasWriterBehind)
   end)
 end

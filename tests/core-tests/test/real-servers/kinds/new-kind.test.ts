@@ -25,12 +25,12 @@ end`;
 
 const ACQUIRE = `${SET_KEY}
 --- @include arguments
---- @include restart-guard
+--- @include abstention
 --- @include line
 local options = readOptions(ARGV)
 local keys = splitKeys(KEYS, options)
 local function acquire(ahead)
-  return acquireWithGuard(keys.marker, options, ahead, setKey)
+  return acquireOrAbstain(keys.marker, options, ahead, setKey)
 end
 local visit = readVisit(keys.lines, options)
 if not visit.needsLine then return replyWithoutLine(visit, acquire(0)) end
