@@ -3,7 +3,7 @@ import type { Command } from "commander";
 import { type Connection, connect } from "../connection/connect.ts";
 import type { NodeOptions } from "../connection/find-addresses.ts";
 import { addNodeOptions } from "../connection/options.ts";
-import { SentinelLoginError } from "../connection/redis-link.ts";
+import { SentinelLoginError } from "../connection/sentinel-login.ts";
 import { reasonText } from "../errors/reason.ts";
 import { statusJson, verdictText } from "../lock-status/describe-status.ts";
 import { followPermits } from "../lock-status/follow-permits.ts";

@@ -1,7 +1,6 @@
 import type { ConnectionOptions } from "node:tls";
 import type { Command, RedisNode, SendOptions } from "@redlatch/core";
 import {
-  errorText,
   hasNoDatabases,
   isMoved,
   isNotSent,
@@ -9,8 +8,8 @@ import {
   markNotSent,
 } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
-import { Cluster, Redis, type RedisOptions } from "ioredis";
-import type { Address, Endpoint } from "./address.ts";
+import type { Cluster, Redis } from "ioredis";
+import type { Address } from "./address.ts";
 import { findDatabaseRefusal, isClusterWithDatabase, namesMode } from "./cluster-database.ts";
 import {
   ambiguousDatabaseError,
@@ -18,46 +17,13 @@ import {
   NoAddressError,
   refusedDatabaseError,
 } from "./cluster-mistakes.ts";
-import { FIRST_CONTACT_MS, type Link } from "./link.ts";
+import { chooseTls, createClient, createCluster } from "./ioredis-clients.ts";
+import type { Link } from "./link.ts";
 import { probe } from "./probe.ts";
-import { chooseServerName } from "./server-name.ts";
-
-const retryDelayMs = (attempts: number): number => Math.min(attempts * 100, 1_000);
+import { isSentinelLoginRefused, SentinelLoginError } from "./sentinel-login.ts";
 
 /** The timeout of a node that waits for replicas. It gives them 800 ms, which is enough for another continent. */
 const REPLICATED_TIMEOUT_MS = 2_000;
-
-/**
- * How long a Sentinel may take to answer, as in the adapter. ioredis' `disconnect()` does not close a connection that
- * still waits for a Sentinel's reply, so without a limit a hung Sentinel would keep the process alive.
- */
-const SENTINEL_TIMEOUT_MS = 5_500;
-
-const CLIENT_OPTIONS = {
-  connectionName: "redlatch-cli",
-  connectTimeout: FIRST_CONTACT_MS,
-  // If the server hangs, a closed connection keeps the process alive for this long.
-  disconnectTimeout: 100,
-  // The check needs the permission for INFO. Without it, ioredis prints a warning each time.
-  enableReadyCheck: false,
-} as const;
-
-/** How ioredis reports that a Sentinel, and not the master, has refused the login. */
-const SENTINEL_REFUSES_LOGIN =
-  /All sentinels are unreachable and retry is disabled\. Last error: (NOAUTH|WRONGPASS) /;
-
-/** The password before the `@` of an address is only for the master, which the driver's error does not say. */
-export class SentinelLoginError extends Error {
-  readonly code = "NOT_SENT";
-
-  constructor({ message, cause }: Error) {
-    const fact = message.endsWith(".") ? message : `${message}.`;
-    super(
-      `${fact} A Sentinel refuses the login. Put its password in the address as the sentinelPassword parameter, and its user, if it has one, as sentinelUsername`,
-      { cause },
-    );
-  }
-}
 
 /** A connection to a server. If that turns out to be part of a Redis Cluster, the whole Cluster is the node. */
 export class RedisLink implements Link {
@@ -82,11 +48,7 @@ export class RedisLink implements Link {
     this.minReplicas = minReplicas;
     this.#tls = tls;
     this.#database = address.options.db ?? 0;
-    this.#client = new Redis({
-      ...this.#clientOptions(),
-      ...this.#locate(),
-      retryStrategy: retryDelayMs,
-    });
+    this.#client = createClient(address, tls);
     // ioredis reports a refused SELECT only by this event, and goes on in database 0.
     this.#client.on("error", (error) => {
       if (hasNoDatabases(error)) this.#ignoresDatabase = true;
@@ -137,7 +99,7 @@ export class RedisLink implements Link {
     // The failure may be that of any Sentinel, or of the master that they name.
     if (kind === "sentinel") return "";
     const endpoint = kind === "unix" ? { path: target } : { host, port, family: options.family };
-    return probe(endpoint, this.#tlsOptions());
+    return probe(endpoint, chooseTls(this.address, this.#tls));
   }
 
   openDatabase0(): Link {
@@ -187,7 +149,7 @@ export class RedisLink implements Link {
     if (isNotSent(error) && refusesDatabase && (await this.#isCluster()))
       return refusedDatabaseError(this.address, findFirstCause(error));
     if (isNotSent(error) && this.#announcesNoAddress()) return new NoAddressError();
-    if (SENTINEL_REFUSES_LOGIN.test(errorText(error))) return new SentinelLoginError(error);
+    if (isSentinelLoginRefused(error)) return new SentinelLoginError(error);
     return error;
   }
 
@@ -213,16 +175,7 @@ export class RedisLink implements Link {
     if (this.#cluster) return this.#cluster;
     // A reply can still arrive after close(), and nobody would close this Cluster.
     if (this.#isClosed) throw markNotSent(new Error("the connection is closed"));
-    const { host, port, seeds } = this.address;
-    const startupNodes = [{ host, port }, ...seeds].map((endpoint) => this.#withTls(endpoint));
-    this.#cluster = new Cluster(startupNodes, {
-      redisOptions: this.#clientOptions(),
-      // This is the only way to give options to a server that ioredis discovers. It changes no address.
-      natMap: (key) => this.#withTls(splitEndpoint(key)),
-      enableReadyCheck: false,
-      clusterRetryStrategy: retryDelayMs,
-      slotsRefreshTimeout: FIRST_CONTACT_MS,
-    });
+    this.#cluster = createCluster(this.address, this.#tls);
     this.#current = ioredisNode(this.#cluster, {
       ...this.#nodeOptions(),
       name: this.#current.name,
@@ -234,47 +187,8 @@ export class RedisLink implements Link {
     const { minReplicas } = this;
     return minReplicas > 0 ? { minReplicas, timeoutMs: REPLICATED_TIMEOUT_MS } : {};
   }
-
-  #clientOptions(): Options {
-    const tls = this.#tlsOptions();
-    return { ...CLIENT_OPTIONS, ...(this.address.options as Options), ...(tls && { tls }) };
-  }
-
-  #withTls(endpoint: Endpoint): Endpoint {
-    const tls = this.#tlsOptions(endpoint.host);
-    return { ...endpoint, ...(tls && { tls }) };
-  }
-
-  #tlsOptions(host = this.address.host): ConnectionOptions | undefined {
-    if (!this.address.usesTls && !this.#tls) return undefined;
-    // The name of --sni is for all servers, as in redis-cli.
-    if (this.#tls?.servername) return this.#tls;
-    return { ...chooseServerName(host, this.address.host), ...this.#tls };
-  }
-
-  #locate(): Options {
-    const { kind, host, port, target, seeds } = this.address;
-    if (kind === "unix") return { path: target };
-    if (kind === "tcp") return { host, port };
-    // Sentinels and masters have several names, so none of them is sent.
-    const tls = this.#tlsOptions() && { ...this.#tls };
-    return {
-      name: target,
-      sentinels: [{ host, port }, ...seeds],
-      sentinelCommandTimeout: SENTINEL_TIMEOUT_MS,
-      ...(tls && { tls, sentinelTLS: tls, enableTLSForSentinelMode: true }),
-    };
-  }
 }
 
 /** Finds the server's own words, without the adapter's advice. */
 const findFirstCause = (error: Error): Error =>
   error.cause instanceof Error ? findFirstCause(error.cause) : error;
-
-/** Reads the `host:port` of ioredis, which has no brackets around an IPv6 address. */
-function splitEndpoint(text: string): Endpoint {
-  const colon = text.lastIndexOf(":");
-  return { host: text.slice(0, colon), port: Number(text.slice(colon + 1)) };
-}
-
-type Options = Omit<RedisOptions, "replyMapping">;
