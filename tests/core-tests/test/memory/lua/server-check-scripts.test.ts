@@ -123,11 +123,35 @@ it.each([
   ["allkeys-lru", 950, [database(500, 0), database(500, 0)], RESULTS_AT_RISK],
   ["volatile-lru", 950, [database(5_000, 999)], LOCKS_AT_RISK],
   ["volatile-lru", 950, [database(5_000, 999), database(1, 1)], RESULTS_AT_RISK],
+  ["allkeys-lrm", 950, [database(999, 0)], LOCKS_AT_RISK],
+  ["allkeys-lrm", 950, [database(1_000, 0)], RESULTS_AT_RISK],
+  ["volatile-lrm", 950, [database(5_000, 999)], LOCKS_AT_RISK],
+  ["volatile-lrm", 950, [database(5_000, 1_000)], RESULTS_AT_RISK],
 ])("under %s, with %i of 1,000 bytes and %j, the risk is %i", (policy, used, databases, risk) => {
   const keyspace = Object.fromEntries(databases.map((text, index) => [`db${index}`, text]));
   setInfo({ server: {}, memory: memory(policy, used), keyspace });
   expect(readServer()).toContain(`\neviction_risk:${risk}\nmaxmemory_policy:${policy}`);
 });
+
+it.each([
+  [759, 100, 100, 0],
+  [760, 100, 100, LOCKS_AT_RISK],
+  [760, 200, 0, LOCKS_AT_RISK],
+  [760, 0, 200, LOCKS_AT_RISK],
+  [1, 500, 500, LOCKS_AT_RISK],
+  [1, 600, 600, LOCKS_AT_RISK],
+])(
+  "with %i of 1,000 bytes, and Azure's reserves of %i and %i, the risk is %i",
+  (used, general, fragmentation, risk) => {
+    const reserves = {
+      maxmemory_desired_reservation: 400,
+      maxmemory_reservation: general,
+      maxfragmentationmemory_reservation: fragmentation,
+    };
+    setInfo({ server: {}, memory: memory("volatile-ttl", used, reserves) });
+    expect(readServer()).toContain(`eviction_risk:${risk}`);
+  },
+);
 
 it("the buffers of replicas do not make a server full", () => {
   setInfo({

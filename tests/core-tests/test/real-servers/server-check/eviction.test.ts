@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { forget, once, type Redlock, tryAcquireOrExtendByOwner } from "@redlatch/core";
-import { pollUntil, type RealServer, startServers } from "@redlatch/test-servers";
+import { imitateService, pollUntil, type RealServer, startServers } from "@redlatch/test-servers";
 import { describe, it, type TestContext } from "vitest";
 import { LOCKS } from "../kinds/locks.ts";
 import { listLockWrites, startMonitor } from "./monitor.ts";
@@ -85,6 +85,38 @@ describe.concurrent("eviction", () => {
       context
         .expect([await ask(redlock, "a"), await askOnce(redlock, "a")])
         .toEqual([answer, answer]);
+    },
+  );
+
+  it.for(["allkeys-lrm", "volatile-lrm"])(
+    "a nearly full cache with %s grants locks, but starts no work of once",
+    async (policy, context) => {
+      const server = await startVersion(context, "redis-8");
+      await addKeys(server, 2_000, "expiring");
+      await fillMemory(server, policy);
+      const redlock = connect(context, server);
+      context.expect(await ask(redlock, "a")).toBe("granted");
+      context.expect(await ask(redlock, "b")).toBe("granted");
+      context.expect(await askOnce(redlock, "a")).toBe("full");
+    },
+  );
+
+  it.for([
+    { share: 0.72, answer: "granted" },
+    { share: 0.79, answer: "full" },
+  ])(
+    "a server that reserves a fifth of its maxmemory, as Azure does, answers $answer when it uses $share of it",
+    async ({ share, answer }, context) => {
+      const server = await startServer(context);
+      await fillMemory(server, "volatile-lru", { share });
+      const tenth = Math.round(Number(await readInfo(server, "maxmemory")) / 10);
+      const reserves = `maxmemory_reservation:${tenth}\r\nmaxfragmentationmemory_reservation:${tenth}\r\n`;
+      await using azure = await imitateService(server, {
+        info: [["maxmemory_human:", `${reserves}%0`]],
+      });
+      const redlock = connect(context, azure);
+      context.expect(await askOnce(redlock, "a")).toBe(answer);
+      context.expect(await ask(redlock, "b")).toBe(answer);
     },
   );
 
