@@ -18,7 +18,10 @@ export interface Run {
   readonly replicationId: string | undefined;
   /** Whether the server has had a replica lately, so that the next one will not change its replication ID. */
   readonly hasBacklog: boolean;
-  /** If the server was promoted: the replication ID of its former master. */
+  /**
+   * If the server was promoted: the replication ID of its former master. A writable replica also has one after a
+   * failover, which may have demoted it, and then counts as a successor.
+   */
   readonly formerMasterId: string | undefined;
 }
 

@@ -3,7 +3,8 @@
 -- KEYS:  optionally any key, by which a proxy chooses its server.
 -- ARGV:  none.
 -- Reply: the sections `server`, `replication` and `persistence` of INFO, or '' if the server refuses INFO. If the server
---        may evict, the fields `eviction_risk` (include/eviction.lua) and `maxmemory_policy` follow.
+--        may evict, the fields `eviction_risk` (include/eviction.lua) and `maxmemory_policy` follow. A replica that
+--        cannot grant locks replies with the error READONLY.
 --- @include eviction
 local server = redis.pcall('INFO', 'server')
 if type(server) ~= 'string' then return '' end
@@ -14,8 +15,14 @@ local function readSection(name)
 end
 
 local info = server .. readSection('replication') .. readSection('persistence')
--- A replica says nothing about the master that will grant the locks.
-if info:find('\nrole:slave', 1, true) then
+local function contains(text)
+  return info:find(text, 1, true)
+end
+
+-- A replica says nothing about the master that will grant the locks, unless it accepts writes and grants them itself.
+-- In a Cluster, it redirects them whatever its setting, and its `master_replid2` would make it look like a new master.
+local isWritable = contains('\nslave_read_only:0') and not contains('_mode:cluster')
+if contains('\nrole:slave') and not isWritable then
   return redis.error_reply("READONLY You can't write against a read only replica.")
 end
 

@@ -176,7 +176,20 @@ it("a server that refuses INFO reports nothing, and grants locks whatever the ri
   expect(node.run(scripts.MUTEX_ACQUIRE, ["lock"], "mine", 1_000, "risk", RESULTS_AT_RISK)).toBe(1);
 });
 
-it("a replica rejects the reading as it would a lock", () => {
-  setInfo({ server: { run_id: "a" }, replication: { role: "slave" } });
+it.each([
+  ["does not say whether it is read-only", {}, {}],
+  ["is read-only", {}, { slave_read_only: 1 }],
+  ["is writable, but in a Cluster of Redis", { redis_mode: "cluster" }, { slave_read_only: 0 }],
+  ["is writable, but in a Cluster of Valkey", { server_mode: "cluster" }, { slave_read_only: 0 }],
+])("a replica rejects the reading as it would a lock if it %s", (_, mode, setting) => {
+  setInfo({ server: { run_id: "a", ...mode }, replication: { role: "slave", ...setting } });
   expect(readServer).toThrow(/^READONLY /);
+});
+
+it("a writable replica reports its run", () => {
+  setInfo({
+    server: { run_id: "a", redis_mode: "standalone" },
+    replication: { role: "slave", slave_read_only: 0 },
+  });
+  expect(readServer()).toContain("run_id:a");
 });
