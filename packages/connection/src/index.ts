@@ -31,6 +31,8 @@ export { isWorkerd, perRequest } from "./runtime/per-request.ts";
 export { after } from "./runtime/timer.ts";
 export { warnOnce } from "./runtime/warn.ts";
 export { KnownServers } from "./server-check/known-servers.ts";
+export { type Reading, readServer } from "./server-check/reading.ts";
+export { isRefusal } from "./server-check/refusal.ts";
 export { Subscriber } from "./subscriber.ts";
 export { Supervisor } from "./supervisor.ts";
 export { GRACE_MS, OPEN_TIMEOUT_MS, SILENCE_MS } from "./time-limits.ts";

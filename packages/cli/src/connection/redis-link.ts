@@ -5,6 +5,7 @@ import {
   isMoved,
   isNotSent,
   isSelectRefused,
+  markConnectionLost,
   markNotSent,
 } from "@redlatch/core/internal";
 import { type IoredisNodeOptions, ioredisNode } from "@redlatch/ioredis";
@@ -86,7 +87,7 @@ export class RedisLink implements Link {
     if (this.#database > 0) await this.#checkDatabase(cluster);
     return cluster.nodes("master").map((master) => ({
       name: `${master.options.host}:${master.options.port}`,
-      send: ([name, ...args]) => master.call(name, ...args),
+      send: ([name, ...args]) => master.call(name, ...args).catch(throwMarked),
     }));
   }
 
@@ -187,6 +188,11 @@ export class RedisLink implements Link {
     const { minReplicas } = this;
     return minReplicas > 0 ? { minReplicas, timeoutMs: REPLICATED_TIMEOUT_MS } : {};
   }
+}
+
+/** No adapter stands before a shard, so this tells the driver's errors from the server's replies. */
+function throwMarked(error: Error): never {
+  throw error.name === "ReplyError" ? error : markConnectionLost(error);
 }
 
 /** Finds the server's own words, without the adapter's advice. */

@@ -1,58 +1,107 @@
 import { isForbidden } from "@redlatch/core/internal";
+import { reasonText } from "../errors/reason.ts";
 import { type Problem, warning } from "./finding.ts";
-import type { Info, Server } from "./server.ts";
+import { type Info, mayEvict, type Server, type ServerReading } from "./server.ts";
 
 /** The fields of INFO from which the adapters learn of a restart or failover, and of a full memory. */
 const RUN_FIELDS = ["run_id", "uptime_in_seconds"];
 const MEMORY_FIELDS = ["maxmemory_policy", "maxmemory", "used_memory"];
+/** In a Cluster, a new master has another address. Only these fields say which master it has replaced. */
+const SUCCESSOR_FIELDS = ["master_replid", "master_replid2"];
+const GUARD_FIELDS = ["master_replid"];
 
 const PAUSE = "the pause after a restart or failover";
+const FAILOVER_PAUSE = "the pause after a failover";
 const EVICTION_CHECK = "the check for a nearly full server";
 
 /** Finds servers on which locks go on without the default pause, or without the check for a nearly full server. */
 export async function checkSafeguards(server: Server): Promise<Problem | undefined> {
-  const { restartGuard } = server.settings;
-  const all = restartGuard === undefined ? [PAUSE, EVICTION_CHECK] : [EVICTION_CHECK];
-  if (server.isOverHttp) return warning(`is reached over HTTP, ${describeLoss(all)}`);
+  if (server.isOverHttp) return warning(`is reached over HTTP, ${describeTotalLoss(server)}`);
   const reading = await server.reading();
-  if (reading.size === 0) {
-    const effect = restartGuard ? "which the restart guard needs" : describeLoss(all);
-    const isAcl = await server.info().then(() => false, isForbidden);
+  if (reading.refusal)
     return warning(
-      `refuses INFO in scripts, ${effect}${isAcl ? ". The ACL user needs +info" : ""}`,
+      `refuses the script that checks it (${reasonText(reading.refusal)}), ${describeTotalLoss(server)}`,
     );
-  }
-  const runFields = restartGuard === undefined ? findMissing(reading, RUN_FIELDS) : [];
-  // The reading does not say whether the server never evicts, or only lacks the fields.
-  const memoryFields = findMissing(await server.info(), MEMORY_FIELDS);
-  const fields = [...runFields, ...memoryFields];
-  if (fields.length === 0) return undefined;
-  const lost = [
-    ...(runFields.length > 0 ? [PAUSE] : []),
-    ...(memoryFields.length > 0 ? [EVICTION_CHECK] : []),
-  ];
-  return warning(`leaves ${fields.join(", ")} out of INFO, ${describeLoss(lost)}`);
+  if (reading.fields.size === 0) return warning(await describeRefusedInfo(server));
+  const restartGap = findRestartGap(server, reading);
+  // An unknown result does not fail --strict, so it must not hide a gap that is known.
+  const evictionGap = await findEvictionGap(server, reading).catch((error) => {
+    if (!restartGap) throw error;
+  });
+  const gaps = [restartGap, evictionGap].filter((gap) => gap !== undefined);
+  return gaps.length > 0 ? warning(gaps.join(". It also ")) : undefined;
 }
 
-/** Whether a process that notices a restart or failover of this server pauses its new locks. */
-export async function hasDefaultPause(server: Server): Promise<boolean> {
+/** Whether a process that notices a restart of this server pauses its new locks. */
+export async function hasRestartPause(server: Server): Promise<boolean> {
   if (server.settings.restartGuard !== undefined) return false;
-  const reading = await readLikeAdapter(server);
-  return RUN_FIELDS.every((field) => reading?.has(field));
+  return (await readLikeAdapter(server))?.run !== undefined;
+}
+
+/** The same for a failover. */
+export async function hasFailoverPause(server: Server): Promise<boolean> {
+  if (!(await hasRestartPause(server))) return false;
+  return findRestartGap(server, await server.reading()) === undefined;
 }
 
 /** What is at risk now, as a level of the core's `lua/include/eviction.lua`. Undefined if locks go on unchecked. */
-export async function readEvictionRisk(server: Server): Promise<number | undefined> {
-  const risk = (await readLikeAdapter(server))?.get("eviction_risk");
-  return risk === undefined ? undefined : Number(risk);
-}
+export const readEvictionRisk = async (server: Server): Promise<number | undefined> =>
+  (await readLikeAdapter(server))?.eviction?.risk;
 
-/** Only adapters with their own connection read a server, and they go on if it refuses. */
-const readLikeAdapter = async (server: Server): Promise<Info | undefined> =>
+/** Only adapters with their own connection read a server. */
+const readLikeAdapter = async (server: Server): Promise<ServerReading | undefined> =>
   server.isOverHttp ? undefined : server.reading().catch(() => undefined);
 
-const findMissing = (info: Info, fields: readonly string[]): readonly string[] =>
-  fields.filter((field) => !info.has(field));
+async function describeRefusedInfo(server: Server): Promise<string> {
+  const effect = server.settings.restartGuard
+    ? "which the restart guard needs"
+    : describeTotalLoss(server);
+  const isAcl = await server.info().then(() => false, isForbidden);
+  return `refuses INFO in scripts, ${effect}${isAcl ? ". The ACL user needs +info" : ""}`;
+}
 
-const describeLoss = (safeguards: readonly string[]): string =>
+/** Says why the protection that the settings ask for misses a restart or failover, if it does. */
+function findRestartGap(server: Server, { run, fields }: ServerReading): string | undefined {
+  const { restartGuard } = server.settings;
+  if (restartGuard === false) return undefined;
+  if (restartGuard)
+    return describeMissing(fields, GUARD_FIELDS, "so it grants no locks with the restart guard");
+  if (!run) {
+    const loss = describeLoss(PAUSE);
+    return (
+      describeMissing(fields, RUN_FIELDS, loss) ??
+      `has an invalid uptime_in_seconds or run_id in INFO, ${loss}`
+    );
+  }
+  if (!server.isShard) return undefined;
+  return describeMissing(fields, SUCCESSOR_FIELDS, describeLoss(FAILOVER_PAUSE));
+}
+
+/** A reading does not say whether the server never evicts or only hides its memory, so INFO has to. */
+async function findEvictionGap(
+  server: Server,
+  { eviction }: ServerReading,
+): Promise<string | undefined> {
+  const info = await server.info();
+  const loss = describeLoss(EVICTION_CHECK);
+  const missing = describeMissing(info, MEMORY_FIELDS, loss);
+  if (missing) return missing;
+  return mayEvict(info) && !eviction ? `hides its memory from scripts, ${loss}` : undefined;
+}
+
+function describeMissing(
+  info: Info,
+  fields: readonly string[],
+  effect: string,
+): string | undefined {
+  const missing = fields.filter((field) => !info.has(field));
+  return missing.length > 0 ? `leaves ${missing.join(", ")} out of INFO, ${effect}` : undefined;
+}
+
+const describeTotalLoss = ({ settings }: Server): string =>
+  settings.restartGuard === undefined
+    ? describeLoss(PAUSE, EVICTION_CHECK)
+    : describeLoss(EVICTION_CHECK);
+
+const describeLoss = (...safeguards: readonly string[]): string =>
   `so locks go on without ${safeguards.join(", and without ")}`;

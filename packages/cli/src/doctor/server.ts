@@ -1,8 +1,9 @@
 import { randomUUID } from "node:crypto";
+import { isRefusal, type Reading, readServer } from "@redlatch/connection";
 import type { Command, RedisNode } from "@redlatch/core";
-import { NODES_READ_SERVER } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
+import { NoAnswerError } from "../connection/in-time.ts";
 import type { Link } from "../connection/link.ts";
 import type { LockSettings } from "../connection/lock-settings.ts";
 
@@ -10,6 +11,14 @@ const TIME_LIMIT_MS = 2_000;
 
 /** The fields of INFO by their names. */
 export type Info = ReadonlyMap<string, string>;
+
+/** What the adapters learn about a server before they grant locks. */
+export interface ServerReading extends Reading {
+  /** The fields of INFO that their script has read. */
+  readonly fields: Info;
+  /** The error with which the server refuses that script, so that locks go on unchecked. */
+  readonly refusal?: Error;
+}
 
 /** A Redis server that is examined. Its `key` has a random name, so no client's lock is touched. */
 export class Server {
@@ -21,7 +30,7 @@ export class Server {
   /** The key of that lock. */
   readonly key: string;
   #info: Promise<Info> | undefined;
-  #reading: Promise<Info> | undefined;
+  #reading: Promise<ServerReading> | undefined;
 
   constructor(node: RedisNode, link: Link, settings: LockSettings) {
     this.node = node;
@@ -45,6 +54,11 @@ export class Server {
     return askNode(this.node, command, this.key, limitMs);
   }
 
+  /** Whether it is one of the masters that `findShards` has found in a Cluster. */
+  get isShard(): boolean {
+    return this.node !== this.link.node;
+  }
+
   /** The masters of a Cluster, or else this server. */
   async findShards(): Promise<readonly Server[]> {
     const nodes = await this.link.findShards();
@@ -55,12 +69,13 @@ export class Server {
 
   /**
    * Whether a restart guard keeps the server from granting the locks that it has lost. A durable guard trusts the server,
-   * and no guard works on a Cluster.
+   * and no guard works on a Cluster, or without the replication ID.
    */
   async isGuarded(): Promise<boolean> {
     const { restartGuard } = this.settings;
     if (!restartGuard || restartGuard.durable) return false;
-    return (await this.info()).get("cluster_enabled") !== "1";
+    if ((await this.info()).get("cluster_enabled") === "1") return false;
+    return (await this.reading()).fields.has("master_replid");
   }
 
   /** Reads INFO once. */
@@ -69,14 +84,28 @@ export class Server {
     return this.#info;
   }
 
-  /** Reads once what the adapters read before they grant locks. It is empty if the server refuses INFO in scripts. */
-  reading(): Promise<Info> {
-    // A proxy may need a key, but the master of a Cluster would redirect it.
-    const keys = this.node === this.link.node ? [this.key] : [];
-    this.#reading ??= this.ask(["EVAL", NODES_READ_SERVER.lua, `${keys.length}`, ...keys]).then(
-      (text) => parseInfo(String(text ?? "")),
-    );
+  /**
+   * Reads the server once, with the code of the adapters.
+   *
+   * @throws an error after which they would read it again.
+   */
+  reading(): Promise<ServerReading> {
+    this.#reading ??= this.#read();
     return this.#reading;
+  }
+
+  async #read(): Promise<ServerReading> {
+    const master = {
+      address: this.isShard ? this.node.name : undefined,
+      send: (command: Command) => this.ask(command),
+    };
+    try {
+      const reading = await readServer(master, this.key);
+      return { ...reading, fields: parseInfo(reading.info ?? "") };
+    } catch (error) {
+      if (error instanceof NoAnswerError || !isRefusal(error, { isUnreadNode: true })) throw error;
+      return { fields: new Map(), refusal: error as Error };
+    }
   }
 }
 
@@ -92,6 +121,10 @@ export function parseInfo(text: string): Info {
     }),
   );
 }
+
+/** Whether INFO says that the server deletes keys when its memory is full. */
+export const mayEvict = (info: Info): boolean =>
+  readField(info, "maxmemory_policy") !== "noeviction" && info.get("maxmemory") !== "0";
 
 /** Reads a field of INFO. Throws if it is missing, as some managed services leave out fields. */
 export function readField(info: Info, field: string): string {

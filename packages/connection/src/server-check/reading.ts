@@ -36,13 +36,18 @@ export interface Reading {
   readonly run?: Run | undefined;
   /** Absent if the server never evicts. */
   readonly eviction?: Eviction | undefined;
+  /** The whole reply, from which `redlatch doctor` tells why a check is off. */
+  readonly info?: string;
 }
 
 /** What `INFO replication` contains on a server that was never promoted. */
 export const NEVER_PROMOTED = "second_repl_offset:-1";
 
 /** Asks in a script, because twemproxy closes a connection that gets INFO. */
-export async function readServer(master: KnownMaster, key: string): Promise<Reading> {
+export async function readServer(
+  master: Pick<KnownMaster, "address" | "send">,
+  key: string,
+): Promise<Reading> {
   // A proxy needs a key to choose its server. The master of a Cluster might redirect one.
   const isInCluster = master.address !== undefined;
   const keys = isInCluster ? [] : [key];
@@ -51,7 +56,7 @@ export async function readServer(master: KnownMaster, key: string): Promise<Read
   const info = replyText(reply ?? "");
   const policy = readField(info, "maxmemory_policy");
   const risk = Number(readField(info, "eviction_risk"));
-  return { run: parseRun(info, sentMs), eviction: policy ? { policy, risk } : undefined };
+  return { run: parseRun(info, sentMs), eviction: policy ? { policy, risk } : undefined, info };
 }
 
 function parseRun(info: string, sentMs: number): Run | undefined {
