@@ -1,15 +1,12 @@
-import { isUnreadable } from "../base/error-kinds.ts";
-import { NODE_LIST_PREFIX } from "../base/key-names.ts";
-import type { Acquisition, Command, RedisNode } from "../base/redis-node.ts";
+import type { Acquisition } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import { atMost, keepProcessAlive } from "../runtime/clock.ts";
 import { createDeferred } from "../runtime/deferred.ts";
 import { describeAcquisition } from "./acquisition.ts";
-import { CommandOptions } from "./command-options.ts";
 import type { NodeGroup } from "./node-group.ts";
 import { chooseList, countOwnLists, findConflict, type StoredList } from "./node-list-overlap.ts";
-import { replyText, sendCommand } from "./run-script.ts";
+import { nodeListKey, readNodeList, storeNodeList } from "./node-list-store.ts";
 
 /** After this time a refused client compares again. */
 const REFUSED_FOR_MS = 10_000;
@@ -121,7 +118,7 @@ export class NodeListCheck {
     this.#dueMs = clock.monotonicMs() + 2 * roundTimeoutMs(nodes, settings);
     const reads = nodes.map(async (node, index) => {
       if (this.#filled.has(index)) return;
-      this.#lists[index] = await this.#read(node, settings, acquisition);
+      this.#lists[index] = await readNodeList(this.#nodeGroup, node, settings, acquisition);
       answered.add(index);
       // Otherwise a slow node may be the only one that other clients use.
       if (this.#isAccepted()) decide();
@@ -173,9 +170,9 @@ export class NodeListCheck {
     if (error && this.#isJudged) this.#report(error);
   }
 
-  #createError(others: readonly string[], { keyPrefix }: Settings): Error {
+  #createError(others: readonly string[], settings: Settings): Error {
     const servers = others.join(", ");
-    const key = (this.#nodeGroup.nodes[0]?.keyPrefix ?? "") + NODE_LIST_PREFIX + keyPrefix;
+    const key = (this.#nodeGroup.nodes[0]?.keyPrefix ?? "") + nodeListKey(settings);
     return new Error(
       `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${key}" on ${servers}`,
     );
@@ -193,47 +190,13 @@ export class NodeListCheck {
     events.emit("nodeListMismatch", { error });
   }
 
-  #read(node: RedisNode, settings: Settings, acquisition?: Acquisition): Promise<StoredList> {
-    const command: Command = ["GET", NODE_LIST_PREFIX + settings.keyPrefix];
-    return this.#send(node, command, settings, acquisition).then(
-      (reply) => replyText(reply ?? ""),
-      (error) => {
-        if (isUnreadable(error)) return undefined;
-        throw error;
-      },
-    );
-  }
-
   #store(answered: ReadonlySet<number>, settings: Settings): void {
     const list = chooseList(this.#names, this.#lists);
     if (list === undefined) return;
-    const command: Command = ["SET", NODE_LIST_PREFIX + settings.keyPrefix, list];
     this.#nodeGroup.nodes.forEach((node, index) => {
       if (!answered.has(index) || (this.#lists[index] ?? list) === list) return;
       if (this.#lists[index] === "") this.#filled.add(index);
-      this.#send(node, command, settings).catch(() => {});
-    });
-  }
-
-  /** Sends a command to a node, and rejects if there is no answer in time. */
-  #send(
-    node: RedisNode,
-    command: Command,
-    settings: Settings,
-    acquisition?: Acquisition,
-  ): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      const options = new CommandOptions(command[1] as string);
-      options.acquisition = acquisition;
-      const answer = sendCommand(node, command, options);
-      const timeoutMs = roundTimeoutMs(this.#nodeGroup.nodes, settings);
-      const openingMs = node.notReady ? Math.min(settings.waitMs, timeoutMs) : 0;
-      const cancel = this.#nodeGroup.background.schedule(timeoutMs + openingMs, () => {
-        const late = new Error("the answer is late");
-        options.abort(late);
-        reject(late);
-      });
-      answer.finally(cancel).then(resolve, reject);
+      storeNodeList(this.#nodeGroup, node, settings, list);
     });
   }
 }
