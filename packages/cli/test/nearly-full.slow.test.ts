@@ -5,7 +5,7 @@ import { callRedlatch } from "./call-redlatch.ts";
 import { runRedlatch, startRedlatch } from "./start-redlatch.ts";
 
 const TOKEN = "iKosj6I7h-vV21lHswUYJR";
-const ADVICE = /OOM the server is nearly full.*pass --allow-eviction to run or elect/;
+const ADVICE = /: the server is nearly full.*pass --allow-eviction to run or elect/;
 
 /** Starts a server with 2,000 keys without a TTL, whose memory is 96 % full. */
 async function startNearlyFull(test: TestContext, policy = "volatile-ttl"): Promise<RealServer> {
@@ -76,7 +76,7 @@ it("doctor says that a nearly full server refuses locks, and does not blame perm
   const { url } = await startNearlyFull(test);
   const { code, text } = await call("doctor", url);
   test.expect(code).toBe(1);
-  test.expect(text).toMatch(/^error +locks .*grants no locks: OOM the server is nearly full/m);
+  test.expect(text).toMatch(/^error +locks .*grants no locks: the server is nearly full/m);
   test.expect(text).toMatch(/^error +eviction .*nearly full.*volatile-ttl.*grants no new ones/m);
   test.expect(text).not.toMatch(/ACL|permission/);
 });

@@ -9,6 +9,7 @@ import {
   markConnectionLost,
   markHasRun,
   markNotSent,
+  markOwnError,
 } from "@redlatch/core/internal";
 import type { Connector } from "./driver.ts";
 
@@ -61,10 +62,13 @@ export function notSent(
 export const notReplicated = (message: string, options?: ErrorOptions): Error =>
   markHasRun(new Error(message, options));
 
+const createClientError = (why: string, options?: ErrorOptions): Error =>
+  markOwnError(new Error(describeRefusedClient(why), options), "client refused");
+
 /** The error of a lock that is not asked for, because of its client. `why` names the cause and the fix. */
 export const refuseLock = (why: string, options?: ErrorOptions): Error =>
-  markNotSent(new Error(describeRefusedClient(why), options));
+  markNotSent(createClientError(why, options));
 
 /** The same if the server has answered already, so that the core has to undo the attempt. */
 export const refuseGrant = (why: string, options?: ErrorOptions): Error =>
-  markHasRun(new Error(describeRefusedClient(why), options));
+  markHasRun(createClientError(why, options));

@@ -1,4 +1,4 @@
-import { LOCKS_AT_RISK, markPaused } from "@redlatch/core/internal";
+import { LOCKS_AT_RISK, markOwnError, markPaused } from "@redlatch/core/internal";
 import type { Eviction } from "./reading.ts";
 
 /** The error of a node whose server has restarted or failed over. */
@@ -7,10 +7,9 @@ export function quarantineError(leftMs: number, noticedMs: number): Error {
   return markPaused(new Error(why), leftMs, noticedMs);
 }
 
-/** The error of a server that is about to evict. It begins like that of a full server, and has the same effects. */
+/** The error of a server that is about to evict. Its mark gives it the effects of a full server's error. */
 export function evictionError({ policy, risk }: Eviction): Error {
   const victims = risk >= LOCKS_AT_RISK ? "locks that are still held" : "the results of once";
-  return new Error(
-    `OOM the server is nearly full, and its maxmemory-policy ${policy} may evict ${victims}. Free some memory, or use a server with noeviction. If the work may overlap or repeat, set allowEviction`,
-  );
+  const why = `the server is nearly full, and its maxmemory-policy ${policy} may evict ${victims}. Free some memory, or use a server with noeviction. If the work may overlap or repeat, set allowEviction`;
+  return markOwnError(new Error(why), "nearly full");
 }

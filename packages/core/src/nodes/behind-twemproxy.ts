@@ -1,4 +1,4 @@
-import { markNotSent } from "../base/error-kinds.ts";
+import { markNotSent, markOwnError } from "../base/error-kinds.ts";
 import { isSibling } from "../base/key-names.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 
@@ -52,11 +52,9 @@ export function behindTwemproxy(node: RedisNode): RedisNode {
       const [, , count, first = "", ...rest] = command;
       const others = /^EVAL/.test(command[0]) ? rest.slice(0, Number(count) - 1) : [];
       if (others.some((key) => !isSibling(node, key, first))) {
-        throw markNotSent(
-          new Error(
-            `twemproxy sends a script to the server of its first key, and these may be on several: lock one resource per lease`,
-          ),
-        );
+        const why =
+          "twemproxy sends a script to the server of its first key, and these may be on several: lock one resource per lease";
+        throw markNotSent(markOwnError(new Error(why), "several servers"));
       }
       return node.send(command, options);
     },

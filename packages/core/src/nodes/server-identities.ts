@@ -1,3 +1,4 @@
+import { markOwnError } from "../base/error-kinds.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { DeniedVote, VotesByNode } from "../base/vote.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -52,8 +53,7 @@ export class ServerIdentities {
     const names = this.#nodes
       .filter((_, other) => this.areSame(index, other))
       .map(({ name }) => name);
-    return new Error(
-      `${names.join(" and ")} are the same server: use one node for each Redis server`,
-    );
+    const why = `${names.join(" and ")} are the same server: use one node for each Redis server`;
+    return markOwnError(new Error(why), "same server");
   }
 }

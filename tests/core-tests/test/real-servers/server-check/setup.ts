@@ -147,7 +147,7 @@ const isQuarantined = (vote: Vote): vote is FailedVote & { quarantinedMs: number
   "quarantinedMs" in vote;
 
 const isFull = (vote: Vote): boolean =>
-  vote.outcome === "failed" && vote.cause.message.includes("OOM the server is nearly full");
+  vote.outcome === "failed" && vote.cause.message.startsWith("the server is nearly full");
 
 const listVotes = (error: unknown): readonly Vote[] =>
   isRedlockError(error, "QUORUM_UNREACHABLE") ? error.votes : [];
