@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
-import { readVote, replyText } from "../src/nodes/run-script.ts";
+import { isClientRefused, markOwnError } from "../src/base/error-kinds.ts";
+import type { FailedVote, Vote } from "../src/base/vote.ts";
+import { CommandOptions } from "../src/nodes/command-options.ts";
+import { readVote, replyText, requestVote } from "../src/nodes/run-script.ts";
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 
@@ -38,4 +41,16 @@ it("the usual vote is shared by the nodes of one name, but is not kept for ever 
   expect(readGrant("first")).toBe(first);
   for (let count = 0; count < 2_000; count++) readGrant(`request-${count}`);
   expect(readGrant("first")).not.toBe(first);
+});
+
+it("the copy of an error that hides a secret command keeps the mark of Redlatch's own error", async () => {
+  const error = markOwnError(new Error("it has left database 0"), "client refused");
+  const node = { name: "node", send: () => Promise.reject(error) };
+  const command = { script: { lua: "", sha: "" }, keys: ["a"], args: [], isSecret: true };
+  const vote = await new Promise<Vote>((resolve) =>
+    requestVote(node, command, new CommandOptions("a"), resolve),
+  );
+  const { cause } = vote as FailedVote;
+  expect(cause).not.toBe(error);
+  expect(isClientRefused(cause)).toBe(true);
 });

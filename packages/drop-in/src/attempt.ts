@@ -69,6 +69,6 @@ async function explainFailure({ primitive, settings }: Claim, round: Round): Pro
     });
   }
   const why = `the answers took too long for a lock of ${settings.ttlMs} ms`;
-  const late = isLate ? { cause: new Error(why) } : undefined;
+  const late = isLate ? { cause: new Error(why), reason: "busy_process" as const } : undefined;
   return Failure.of(new QuorumUnreachableError(resources, votes, nodes, late));
 }

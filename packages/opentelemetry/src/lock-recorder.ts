@@ -9,7 +9,7 @@ import {
   SpanStatusCode,
   trace,
 } from "@opentelemetry/api";
-import type { RedlockEvents } from "@redlatch/core";
+import type { RedlockEvents, UnreachableReason } from "@redlatch/core";
 import { VERSION } from "@redlatch/core/internal";
 import { Ongoing } from "./ongoing.ts";
 
@@ -22,6 +22,12 @@ const REFUSALS = {
   ABORTED: "aborted",
   CLOSED: "closed",
 } as const;
+
+/** How a call has ended, as attributes of its metric. Only the outcome `unreachable` has a reason. */
+interface CallResult {
+  readonly outcome: string;
+  readonly reason?: UnreachableReason;
+}
 
 /** The default ones of the SDK are for milliseconds. */
 const ACQUIRE_SECONDS = [
@@ -88,17 +94,17 @@ export class LockRecorder {
   }
 
   acquired({ resources, waitedMs, attempts, isHit }: RedlockEvents["acquired"]): void {
-    this.#recordCall(resources, isHit ? "hit" : "acquired", waitedMs, {
+    this.#recordCall(resources, { outcome: isHit ? "hit" : "acquired" }, waitedMs, {
       "redlatch.attempts": attempts,
     });
     this.#contexts.set(resources, context.active());
     this.#held.begin(resources, this.#describe(resources));
   }
 
-  refused({ resources, code, waitedMs, owner, isHit }: RedlockEvents["refused"]): void {
-    this.#recordCall(resources, isHit ? "hit" : REFUSALS[code], waitedMs, {
-      "redlatch.owner": owner,
-    });
+  refused({ resources, code, reason, waitedMs, owner, isHit }: RedlockEvents["refused"]): void {
+    const outcome = isHit ? "hit" : REFUSALS[code];
+    const result = outcome === "unreachable" && reason ? { outcome, reason } : { outcome };
+    this.#recordCall(resources, result, waitedMs, { "redlatch.owner": owner });
   }
 
   /** A lease has ended. Also called for leases that have ended before. */
@@ -138,25 +144,26 @@ export class LockRecorder {
   /** Records a call that has ended. The core emits its events in the caller's context, so the span finds its parent. */
   #recordCall(
     resources: readonly string[],
-    outcome: string,
+    result: CallResult,
     waitedMs: number,
     details: Attributes,
   ): void {
     this.#waiting.end(resources);
     const attributes = this.#describe(resources);
-    this.#acquireDuration?.record(waitedMs / 1_000, { ...attributes, outcome });
+    this.#acquireDuration?.record(waitedMs / 1_000, { ...attributes, ...result });
     // Some tracers, such as Deno's, take a reading of `performance.now()` for a time since the epoch.
     const endMs = Date.now();
     const span = trace.getTracer(SCOPE, VERSION).startSpan("redlatch.acquire", {
       startTime: endMs - waitedMs,
       attributes: {
-        "redlatch.outcome": outcome,
+        "redlatch.outcome": result.outcome,
+        "redlatch.reason": result.reason,
         "redlatch.resource": attributes["resource"],
         ...details,
       },
     });
     // A lock that somebody else holds is no error: jobs that run on one of several machines are skipped on the others.
-    if (outcome === "unreachable")
+    if (result.outcome === "unreachable")
       span
         .setStatus({ code: SpanStatusCode.ERROR })
         .setAttribute("error.type", "QUORUM_UNREACHABLE");

@@ -89,7 +89,7 @@ function reportLease(
 }
 
 function reportRefusal({ engine, resources, settings, wait, policy }: Call, error: unknown): void {
-  const reason = describeRefusal(error, settings);
-  if (policy.hidesRefusal?.(reason.code)) return;
-  engine.nodeGroup.events.emit("refused", { resources, waitedMs: wait.waitedMs(), ...reason });
+  const refusal = describeRefusal(error, settings);
+  if (policy.hidesRefusal?.(refusal.code)) return;
+  engine.nodeGroup.events.emit("refused", { resources, waitedMs: wait.waitedMs(), ...refusal });
 }

@@ -1,5 +1,16 @@
-import { isClientRefused, isCrossSlot, isForbidden } from "../base/error-kinds.ts";
-import { QuorumUnreachableError, type RedlockError, ResourceHeldError } from "../base/errors.ts";
+import {
+  isClientRefused,
+  isCrossSlot,
+  isForbidden,
+  isGuardImpossible,
+  markOwnError,
+} from "../base/error-kinds.ts";
+import {
+  isRedlockError,
+  QuorumUnreachableError,
+  type RedlockError,
+  ResourceHeldError,
+} from "../base/errors.ts";
 import type { RedlockEvents } from "../base/events.ts";
 import type { Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
@@ -24,8 +35,12 @@ export function createRefusal(
 ): RedlockError {
   const { votes, isAnswered, expired, rival, rivalStays, holder, isLostLease } = failure;
   const { nodes } = failure.undo;
-  if (!isAnswered)
-    return new QuorumUnreachableError(resources, votes, nodes, expired && { cause: expired });
+  if (expired)
+    return new QuorumUnreachableError(resources, votes, nodes, {
+      cause: expired,
+      reason: "busy_process",
+    });
+  if (!isAnswered) return new QuorumUnreachableError(resources, votes, nodes);
   // A ResourceHeldError would make `tryUsing` skip its work in silence.
   if (failure.isOwnKey)
     return new QuorumUnreachableError(resources, votes, nodes, { cause: UNRELEASED_KEY });
@@ -43,6 +58,12 @@ export function throwIfUnsupported(
 ): void {
   const refusal = findBlockingVote(failure, ({ cause }) => isClientRefused(cause));
   if (refusal) throw refusedClientError(refusal);
+  if (findBlockingVote(failure, ({ cause }) => isGuardImpossible(cause))) {
+    // The mark also tells a call with `outageWaitMs` not to try again.
+    const cause = markOwnError(new Error("waiting would not help"), "guard impossible");
+    const { votes, undo } = failure;
+    throw new QuorumUnreachableError(primitive.resources, votes, undo.nodes, { cause });
+  }
   // Every node supports a plain lock, so an ACL that forbids one is an outage like any other.
   const feature = primitive.label ?? (settings.fencing ? "fencing" : undefined);
   const vote = findBlockingVote(
@@ -58,9 +79,12 @@ export function throwIfUnsupported(
 export function describeRefusal(
   error: unknown,
   { signal }: Settings,
-): Pick<RedlockEvents["refused"], "code" | "owner"> {
+): Pick<RedlockEvents["refused"], "code" | "owner" | "reason"> {
   // The reason of an abort can be anything, also an error of another lease.
   if (error === signal?.reason) return { code: "ABORTED", owner: undefined };
+  if (isRedlockError(error, "QUORUM_UNREACHABLE"))
+    return { code: error.code, owner: undefined, reason: error.reason };
   const { code, owner } = error as Partial<ResourceHeldError>;
-  return { code: code ?? "QUORUM_UNREACHABLE", owner };
+  // An error without a code is the TypeError for a refused client, or for a feature that the nodes do not allow.
+  return code ? { code, owner } : { code: "QUORUM_UNREACHABLE", owner, reason: "configuration" };
 }

@@ -1,5 +1,6 @@
 import type { RedlockError, ResultNotStoredError } from "./errors.ts";
 import { findSimilarName } from "./similar-names.ts";
+import type { UnreachableReason } from "./unreachable-reason.ts";
 import type { Vote } from "./vote.ts";
 
 /**
@@ -35,6 +36,8 @@ export interface RedlockEvents {
      * nodes do not allow counts as `QUORUM_UNREACHABLE`.
      */
     readonly code: "RESOURCE_HELD" | "QUORUM_UNREACHABLE" | "CLOSED" | "ABORTED";
+    /** With the code `QUORUM_UNREACHABLE`: the `reason` of the error, or `configuration` for a TypeError. */
+    readonly reason?: UnreachableReason;
     /** From the call to its end, in milliseconds. */
     readonly waitedMs: number;
     /** The holder's `owner` label, if known. */

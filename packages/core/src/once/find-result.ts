@@ -114,6 +114,9 @@ function copyRefusal({ engine, lock }: OnceCall, refusal: RedlockError): Redlock
   const { votes, cause } = refusal;
   if (isRedlockError(refusal, "RESOURCE_HELD"))
     return new ResourceHeldError(lock.resources, votes, refusal);
-  const options = cause === undefined ? undefined : { cause };
-  return new QuorumUnreachableError(lock.resources, votes, engine.nodeGroup.nodes.length, options);
+  const { reason } = refusal as QuorumUnreachableError;
+  return new QuorumUnreachableError(lock.resources, votes, engine.nodeGroup.nodes.length, {
+    cause,
+    reason,
+  });
 }

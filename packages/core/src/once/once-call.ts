@@ -58,8 +58,8 @@ export function emitFailure(call: OnceCall, error: unknown): void {
 
 function emitRefused(
   { engine, lock }: OnceCall,
-  reason: Omit<RedlockEvents["refused"], "resources" | "waitedMs">,
+  refusal: Omit<RedlockEvents["refused"], "resources" | "waitedMs">,
 ): void {
   const waitedMs = lock.nowMs - lock.records.askedMs;
-  engine.nodeGroup.events.emit("refused", { resources: lock.resources, waitedMs, ...reason });
+  engine.nodeGroup.events.emit("refused", { resources: lock.resources, waitedMs, ...refusal });
 }

@@ -1,0 +1,29 @@
+import { isFull, needsOtherConfiguration } from "./error-kinds.ts";
+import type { Vote } from "./vote.ts";
+
+/**
+ * Why a call has failed with `QUORUM_UNREACHABLE`.
+ *
+ * - `other_servers`: other clients use other servers, so both could hold the same lock. Give all the same list.
+ * - `configuration`: a server rejects the login, a command or the keys, or the restart guard cannot work on it. The
+ *   message says what to change.
+ * - `full_server`: a server is out of memory, or so full that it may evict the lock. Free some memory.
+ * - `outage`: servers are down, slow, or fail in any other way. A wrong address looks the same. Try again later.
+ * - `pause`: servers abstain after a restart or failover. Try again after the `quarantinedMs` of their votes.
+ * - `busy_process`: a majority granted the lock, but it expired before this process could use it. Start fewer calls
+ *   concurrently, or raise `ttlMs`.
+ *
+ * If nodes fail for different reasons, the first in this list wins. Waiting does not fix the first three.
+ */
+export type UnreachableReason =
+  "other_servers" | "configuration" | "full_server" | "outage" | "pause" | "busy_process";
+
+/** The reason for which too few nodes have voted. */
+export function findUnreachableReason(votes: readonly Vote[]): UnreachableReason {
+  const failures = votes.filter((vote) => vote.outcome === "failed");
+  if (failures.some(({ cause }) => needsOtherConfiguration(cause))) return "configuration";
+  if (failures.some(({ cause }) => isFull(cause))) return "full_server";
+  const isPause =
+    failures.length > 0 && failures.every(({ quarantinedMs }) => quarantinedMs !== undefined);
+  return isPause ? "pause" : "outage";
+}
