@@ -171,10 +171,12 @@ export class NodeListCheck {
   }
 
   #createError(others: readonly string[], settings: Settings): Error {
-    const servers = others.join(", ");
+    // The other list may name servers that this client never uses, such as those from which a dump was copied.
+    const list = others.join("\n");
+    const storing = this.#names.filter((_, index) => this.#lists[index] === list);
     const key = (this.#nodeGroup.nodes[0]?.keyPrefix ?? "") + nodeListKey(settings);
     return new Error(
-      `other clients use ${servers}, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${key}" on ${servers}`,
+      `other clients use ${others.join(", ")}, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${key}" on ${storing.join(", ")}`,
     );
   }
 

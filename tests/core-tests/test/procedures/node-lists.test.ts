@@ -55,7 +55,7 @@ it("the printed steps take the README's server into a list of three, beside its 
   await follow(OTHER_SERVERS, [
     ["now use that server as one of three", async () => expect(await isRefused("ABC")).toBe(true)],
     ["its longest lock has passed", () => lock.wait(TTL_MS)],
-    [`Delete \`${KEY}\` on the servers of that list`, () => deleteLists("A")],
+    [`Delete \`${KEY}\` on the refused client's servers`, () => deleteLists("A")],
     ["compares again after 10 seconds", () => lock.wait(10_000)],
   ]);
   expect(lock.hadSecondHolder).toBe(false);

@@ -32,7 +32,9 @@ it.each([SECRET, "anna:secret", "sk_live_51H8xJ2eZvKYlo2C0aBcDeFg", '{"card":411
     const redlock = new Redlock(setup.nodes, { clock: setup.clock, keyPrefix: "" });
     const attempts = heard(redlock, "attempt");
     const error = (await setup.failure(redlock.acquire("card", { waitMs: 0 }))) as Error;
-    expect(error.message).toBe('"card" is held for another 5000 ms');
+    expect(error.message).toBe(
+      '"card" is held (it expires in 5000 ms unless its holder extends it)',
+    );
     const inspection = await setup.run(redlock.inspect("card"));
     expect(inspection).toMatchObject({ verdict: "held", holder: { remainingMs: 5_000 } });
     const told = inspect([error, attempts, inspection], { depth: 9, showHidden: true });
@@ -48,7 +50,7 @@ it("an error and inspect() report the token and the owner of a lock's holder", a
     new Redlock(setup.nodes, { clock: setup.clock, keyPrefix: "", owner: "me: 1" });
   const lease = await setup.run(create().acquire("card"));
   expect(await setup.failure(create().acquire("card", { waitMs: 0 }))).toMatchObject({
-    message: '"card" is held by me: 1 for another 10000 ms',
+    message: '"card" is held by me: 1 (it expires in 10000 ms unless its holder extends it)',
     votes: Array(3).fill({ token: lease.token, owner: "me: 1" }),
   });
   expect(await setup.run(create().inspect("card"))).toMatchObject({

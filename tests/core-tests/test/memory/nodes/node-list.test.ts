@@ -39,7 +39,7 @@ it("a client is told of others whose nodes do not exclude it, at its first lock"
   const second = createClient(setup, [3, 4, 5]);
   expect(await useEach(setup, [first, second, second, first])).toEqual([0, 1, 1, 0]);
   expect(second.mismatches[0]?.error.message).toBe(
-    `other clients use node-1, node-2, node-3, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${KEY}" on node-1, node-2, node-3`,
+    `other clients use node-1, node-2, node-3, or did so earlier. This client has a different list of Redis servers, so both could hold the same lock. Give all clients the same list. If no client uses the other list any more, and its locks have expired, run the Redis command DEL "${KEY}" on node-3`,
   );
   // Each further client is told, too.
   expect(await useEach(setup, [createClient(setup, [5, 4, 3])])).toEqual([1]);
