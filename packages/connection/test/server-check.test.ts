@@ -342,7 +342,7 @@ describe.each([
     const readInfo = replies["EVAL"] as () => string;
     replies["EVAL"] = () => `${readInfo()}\neviction_risk:2\nmaxmemory_policy:volatile-ttl`;
     expect(await sendAndWait({ refusedRisk: LOCKS_AT_RISK })).toMatchObject({
-      message: expect.stringMatching(/^OOM /),
+      message: expect.stringMatching(/^the server is nearly full/),
     });
   });
 

@@ -86,7 +86,9 @@ describe("a call with a weight", () => {
       semaphore.acquire({ weight, waitMs }).catch((error) => error.message);
     const light = deployment.sleep(10).then(() => refuse(other!, 1, 20));
     const calls = [refuse(holder!, 8, 50), refuse(other!, 8, 50), light];
-    const heavy = expect.stringMatching(/ms, so fewer than the 8 permits of this call are free$/);
+    const heavy = expect.stringMatching(
+      /extends it\), so fewer than the 8 permits of this call are free$/,
+    );
     expect(await deployment.run(Promise.all(calls))).toEqual([
       heavy,
       heavy,

@@ -77,3 +77,23 @@ it("the restart guard refuses a proxy that spreads keys over servers by a script
   });
   expect(await findCause(proxy)).toMatch(/^the restart guard does not work on .* behind twemproxy/);
 });
+
+/** The error of a call that would wait for longer than the test may take. */
+function waitUnderGuard(node: RedisNode, waitMs = 600_000): Promise<unknown> {
+  const redlock = new Redlock([node], { restartGuard: { maxTtlMs: 10_000 }, nodeTimeoutMs: 5_000 });
+  onTestFinished(() => redlock.close({ graceMs: 0 }));
+  return redlock.acquire("a", { waitMs }).catch((error) => error);
+}
+
+it("a call under the restart guard does not wait for a server that evicts", async () => {
+  const server = await serverWith("--maxmemory", "64mb", "--maxmemory-policy", "allkeys-lru");
+  expect(await waitUnderGuard(createNode(server.url))).toMatchObject({ reason: "configuration" });
+});
+
+it("a call under the restart guard waits for a replica, which may become the master", async () => {
+  const master = await serverWith();
+  const replica = await serverWith("--replicaof", master.host, `${master.port}`);
+  const startMs = performance.now();
+  expect(await waitUnderGuard(createNode(replica.url), 500)).toMatchObject({ reason: "outage" });
+  expect(performance.now() - startMs).toBeGreaterThan(450);
+});

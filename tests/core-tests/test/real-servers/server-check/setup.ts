@@ -159,8 +159,9 @@ export async function readAnswer(call: Promise<unknown>): Promise<Answer> {
   try {
     return (await call) ? "granted" : "held";
   } catch (error) {
-    if (listVotes(error).some(isQuarantined)) return "quarantined";
-    if (listVotes(error).some(isFull)) return "full";
+    if (!isRedlockError(error, "QUORUM_UNREACHABLE")) throw error;
+    if (error.votes.some(isQuarantined)) return "quarantined";
+    if (error.reason === "full_server" && error.votes.some(isFull)) return "full";
     throw error;
   }
 }

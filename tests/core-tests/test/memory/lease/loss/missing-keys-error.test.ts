@@ -2,7 +2,7 @@ import { CounterElection, type Lease, type Redlock } from "@redlatch/core";
 import { expect, it } from "vitest";
 import { Deployment } from "../../deployment.ts";
 
-const ADVICE = /evicted .* restarted or failed over.* "redlatch doctor"/;
+const ADVICE = /evicted .* restarted, failed over or been flushed.* "redlatch doctor"/;
 
 const WAYS_TO_NOTICE = {
   "an extension": (lease) => lease.extend(),

@@ -198,7 +198,9 @@ it("a call that a lost lease of its own Redlock blocks is told to release that",
   const lease = await redlock.acquire("a");
   await setup.restart();
   await expect(redlock.acquire("a")).rejects.toThrow(/by a lost lease of this Redlock.*release/);
-  await expect(setup.redlock().acquire("a", { waitMs: 0 })).rejects.toThrow(/another \d+ ms$/);
+  await expect(setup.redlock().acquire("a", { waitMs: 0 })).rejects.toThrow(
+    /unless its holder extends it\)$/,
+  );
   await setup.release(lease);
   await setup.release(await redlock.acquire("a"));
 });
