@@ -312,7 +312,9 @@ describe.concurrent("eviction", () => {
     redlock.on("nodeFailed", ({ node, cause }) => failures.push(`${node} ${cause.message}`));
     context.expect(await ask(redlock, "a")).toBe("granted");
     context.expect(await askOnce(redlock, "a")).toBe("granted");
-    await context.expect.poll(() => failures[0]).toContain(`${nodes[0]!.name} OOM`);
+    await context.expect
+      .poll(() => failures[0])
+      .toContain(`${nodes[0]!.name} the server is nearly full`);
     context.expect(listLockWrites(await monitor.take())).toEqual([]);
   });
 });
