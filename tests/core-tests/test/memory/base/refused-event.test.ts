@@ -29,7 +29,13 @@ it("`refused` says that too few nodes have answered", async () => {
   const refused = heard(redlock, "refused");
   await setup.failure(redlock.tryAcquire("a"));
   expect(refused).toEqual([
-    { resources: ["a"], code: "QUORUM_UNREACHABLE", waitedMs: setup.clock.now, owner: undefined },
+    {
+      resources: ["a"],
+      code: "QUORUM_UNREACHABLE",
+      reason: "outage",
+      waitedMs: setup.clock.now,
+      owner: undefined,
+    },
   ]);
 });
 
