@@ -206,14 +206,14 @@ it("a node reports the marker of another setup, and replaces it only if it is tr
 });
 
 it.each([
-  ["forbids INFO", () => node.forbid("INFO")],
-  ["is a replica", () => changeInfo({ "role:master": "role:slave" })],
-  ["has no replication ID", () => changeInfo({ master_replid: "another_field" })],
-])("a node that %s abstains, and cannot be trusted", (_, change) => {
+  ["forbids INFO", () => node.forbid("INFO"), "unreadable"],
+  ["is a replica", () => changeInfo({ "role:master": "role:slave" }), "unknown"],
+  ["has no replication ID", () => changeInfo({ master_replid: "another_field" }), "unreadable"],
+])("a node that %s abstains, and cannot be trusted", (_, change, reply) => {
   trust();
   change();
   expectAbstention(acquire, "unknown");
-  node.expectNoChange(() => expect([examine(), trust()]).toEqual(["unknown", "unknown"]));
+  node.expectNoChange(() => expect([examine(), trust()]).toEqual([reply, reply]));
 });
 
 const MEMORY_LIMIT = { "maxmemory:0": "maxmemory:1000000" };

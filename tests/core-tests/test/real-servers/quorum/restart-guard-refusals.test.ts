@@ -97,3 +97,10 @@ it("a call under the restart guard waits for a replica, which may become the mas
   expect(await waitUnderGuard(createNode(replica.url), 500)).toMatchObject({ reason: "outage" });
   expect(performance.now() - startMs).toBeGreaterThan(450);
 });
+
+it("a call under the restart guard does not wait for a server that denies INFO", async () => {
+  const server = await serverWith();
+  await server.command("ACL", "SETUSER", "worker", "on", ">secret", "+@all", "-info", "~*", "&*");
+  const node = createNode(`redis://worker:secret@127.0.0.1:${server.port}`);
+  expect(await waitUnderGuard(node)).toMatchObject({ reason: "configuration" });
+});
