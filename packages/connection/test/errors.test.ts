@@ -64,6 +64,7 @@ it.each([...CLOSINGS, REFUSED_OR_CLOSED])(
       isRefusedOrClosed: _,
       describeRefusedClient: __,
       markPaused: ___,
+      markOwnError: ____,
       ...kinds
     } = errorKinds;
     const classify = (text: string) => ({

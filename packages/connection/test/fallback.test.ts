@@ -172,8 +172,11 @@ it.each(["before", "after"])(
   async (when) => {
     const { client, send } = superviseRefused();
     if (when === "after") await peek(send());
-    const unblocking = Promise.withResolvers<number>();
-    const sendAsUser = vi.spyOn(client, "send").mockReturnValue(unblocking.promise);
+    let unblock = (_reply: number) => {};
+    const reply = new Promise((resolve) => {
+      unblock = resolve;
+    });
+    const sendAsUser = vi.spyOn(client, "send").mockReturnValue(reply);
     for (let count = 0; count < 1_100; count++) send();
     await vi.advanceTimersByTimeAsync(3_000);
     send();
@@ -183,7 +186,7 @@ it.each(["before", "after"])(
     expect(sendAsUser).not.toHaveBeenCalled();
 
     sendAsUser.mockRestore();
-    unblocking.resolve(1);
+    unblock(1);
     await vi.advanceTimersByTimeAsync(0);
     expect(await peek(send())).toBe("shared");
   },

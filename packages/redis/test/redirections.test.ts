@@ -75,8 +75,11 @@ it.each([
   ["requests to update the slots", { minReplicas: 1 }],
 ])("%s do not pile up in a cluster that cannot pass them on", async (_, options) => {
   const { cluster, node } = await createRefusedNode(MOVED, options);
-  const reconnection = Promise.withResolvers<number>();
-  cluster.answer = () => reconnection.promise;
+  let reconnect = (_reply: number) => {};
+  const reply = new Promise((resolve) => {
+    reconnect = resolve;
+  });
+  cluster.answer = () => reply;
   for (let count = 0; count < 1_100; count++) sendScript(node);
   await vi.advanceTimersByTimeAsync(3_000);
   sendScript(node);
@@ -84,7 +87,7 @@ it.each([
   expect(await peek(sendScript(node))).toMatchObject({ message: MOVED });
   expect(cluster.calls).toHaveLength(1_101);
 
-  reconnection.resolve(1);
+  reconnect(1);
   await vi.advanceTimersByTimeAsync(0);
   await peek(sendScript(node));
   expect(cluster.calls).toHaveLength(1_102);

@@ -56,6 +56,6 @@ it("the manual's payment throws instead of returning a receipt if its lock is bu
   await deployment.run(second.acquire("invoice:42"));
   await expect(deployment.run(charge(first, "42"))).rejects.toThrow("the invoice is busy");
   deployment.servers[0]!.kill();
-  await expect(deployment.run(charge(first, "43"))).rejects.toThrow("Redis is down");
+  await expect(deployment.run(charge(first, "43"))).rejects.toThrow("no lock from Redis");
   expect(beforeAnswer).not.toHaveBeenCalled();
 });

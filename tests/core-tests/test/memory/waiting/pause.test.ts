@@ -48,17 +48,16 @@ it.each(Object.entries(WAITING_CALLS))(
   },
 );
 
-it.each(["waitMs", "outageWaitMs"])(
-  "a call whose %s ends first throws at that time",
-  async (name) => {
-    const setup = createSetup(1);
-    pause(setup, 0, 9_000);
-    const method = name === "waitMs" ? "using" : "tryUsing";
-    const error = await setup.failure(setup.redlock()[method]("a", { [name]: 3_000 }, () => {}));
-    expect(setup.clock.monotonicMs()).toBe(3_000);
-    expect(error).toMatchObject({ code: "QUORUM_UNREACHABLE", votes: [{ quarantinedMs: 6_000 }] });
-  },
-);
+it.each([
+  ["waitMs", (redlock: Redlock) => redlock.using("a", { waitMs: 3_000 }, () => {})],
+  ["outageWaitMs", (redlock: Redlock) => redlock.tryUsing("a", { outageWaitMs: 3_000 }, () => {})],
+])("a call whose %s ends first throws at that time", async (_, call) => {
+  const setup = createSetup(1);
+  pause(setup, 0, 9_000);
+  const error = await setup.failure(call(setup.redlock()));
+  expect(setup.clock.monotonicMs()).toBe(3_000);
+  expect(error).toMatchObject({ reason: "pause", votes: [{ quarantinedMs: 6_000 }] });
+});
 
 it("a call sleeps only until a majority is no longer paused", async () => {
   const setup = createSetup(3);
@@ -83,7 +82,7 @@ it("a call that gives up behind a sleeping one blames the pause, and no holder",
   const redlock = setup.redlock();
   const sleeping = redlock.using("a", () => {});
   const error = await setup.failure(redlock.using("a", { waitMs: 9_000 }, () => {}));
-  expect(error).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+  expect(error).toMatchObject({ reason: "pause" });
   await setup.run(sleeping);
 });
 
