@@ -63,8 +63,9 @@ it.each([...CLOSINGS, REFUSED_OR_CLOSED])(
     const {
       isRefusedOrClosed: _,
       describeRefusedClient: __,
-      markPaused: ___,
-      markOwnError: ____,
+      markQuarantined: ___,
+      markPaused: ____,
+      markOwnError: _____,
       ...kinds
     } = errorKinds;
     const classify = (text: string) => ({

@@ -325,7 +325,7 @@ it("a node gives a failed vote if clients have another restart guard, until trus
 
 // That real servers give these answers is shown in test/real-servers/quorum.
 it.each([
-  ["unknown", /needs a master that answers INFO in scripts.*\+info.*Redis Cloud.*cannot/],
+  ["unknown", /needs a master that answers INFO in scripts.*\+info.*Redis Cloud.*do not/],
   ["spread", /does not work on a Redis Cluster/],
   ["evicting", /needs maxmemory-policy noeviction/],
   [`${"f".repeat(40)} 0`, /or behind twemproxy/],
