@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { pause } from "../../recording-node.ts";
 import { createSetup, type TestSetup } from "../../test-setup.ts";
 
-const FINISHED = /\. The work has finished.*this error's value.*onLost: "return"$/;
+const FINISHED = /\. The work under "\w+" has finished.*this error's value.*onLost: "return"$/;
 
 function loseKeys(setup: TestSetup): void {
   setup.node(0).memory.flush();
@@ -34,6 +34,17 @@ it("a loss that stops the work does not say that the work has finished", async (
   const error = (await setup.failure(call)) as Error;
   expect(error).toMatchObject({ code: "LEASE_LOST" });
   expect(error.message).not.toContain("finished");
+});
+
+it("a loss at the end of await using says that the block may have finished its work", async () => {
+  const setup = createSetup(1);
+  const runBlock = async () => {
+    await using _lease = await setup.redlock().acquire("a");
+    loseKeys(setup);
+    await pause(setup.clock, 10_000);
+  };
+  const error = (await setup.failure(runBlock())) as Error;
+  expect(error.message).toMatch(/may have finished its work.*onLost: "return"$/);
 });
 
 it("a nested call that outlasts its outer call says only once that its work has finished", async () => {
