@@ -457,6 +457,17 @@ it.each([
   },
 );
 
+it("a Cluster's master that is read long after its start abstains only for the time of the holders", async () => {
+  const { lock, place } = await connectToCluster();
+  const endFirst = place("a", "host:1", startRun("old"));
+  await lock();
+  await pass(1_000);
+  endFirst();
+  await pass(HOUR_MS);
+  place("a", "host:1", startRun("new", { ageMs: 7_000, loadedKeys: 1 }));
+  expect(await lock()).toBe(2_000);
+});
+
 it("a master that refuses INFO does not turn off the check of the others", async () => {
   const { lock, place } = await connectToCluster();
   const endFirst = place("a", "host:1", startRun("old"));

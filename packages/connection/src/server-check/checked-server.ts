@@ -240,6 +240,7 @@ export class CheckedServer implements Contact {
       await this.#waitBriefly(reading);
     }
     if (!this.#isOutdated(performance.now())) {
+      this.#history.noteReady();
       const abstention = this.#findAbstention(check, this.#eviction);
       // If the script has missed a run that is still there, it ran on another shard.
       const isRunUnchanged = comparedRun && comparedRun.id === this.#history.run?.id;

@@ -138,6 +138,11 @@ export class ServerHistory {
     this.#wasReadable = isReadable;
   }
 
+  /** Notes that the known run has executed a script with keys, so that it is ready by now, even in a Cluster. */
+  noteReady(): void {
+    this.#readyMs = Math.min(this.#readyMs, performance.now());
+  }
+
   noteLoading(): void {
     this.#loadingMs = performance.now();
   }
