@@ -17,6 +17,9 @@ export interface LineAdvice {
   readonly hasTicket: boolean;
 }
 
+/** How soon a call of `once` looks for its result again during a pause. */
+const LOOK_AGAIN_MS = 1_000;
+
 const NO_LINE: LineAdvice = { visitMs: undefined, hasTicket: false };
 const NO_CHANNELS: readonly string[] = [];
 
@@ -31,6 +34,8 @@ export class RetryTimer {
   /** Failed attempts outside a line since the last message. */
   #failures = 0;
   #splitVotesInRow = 0;
+  #hasMetHolder = false;
+  #hasMetPause = false;
   #hasMessage = false;
   #isSleeping = false;
   #wake: (() => void) | undefined;
@@ -80,7 +85,7 @@ export class RetryTimer {
    */
   chooseDelayMs(failure: FailedAttempt, { visitMs, hasTicket }: LineAdvice = NO_LINE): number {
     const { settings, policy, blockingPauseMs } = this.#call;
-    if (blockingPauseMs !== undefined) return blockingPauseMs;
+    if (blockingPauseMs !== undefined) return this.#chooseDelayInPauseMs(blockingPauseMs);
     const uniform = settings.random.uniform();
     const usualMs = visitMs ?? this.#backOff(failure, uniform);
     // In a line, a waiter that no node has granted has only been kept back for others.
@@ -89,6 +94,7 @@ export class RetryTimer {
 
     const { holder } = failure;
     if (holder) {
+      this.#hasMetHolder = true;
       const untilFreeMs = Math.min(usualMs, (holder.remainingMs ?? Infinity) + 1);
       return policy.holderDelay?.(untilFreeMs, holder, uniform) ?? untilFreeMs;
     }
@@ -122,6 +128,17 @@ export class RetryTimer {
     const options = blockingPauseMs === undefined ? undefined : { timer: engine.pauseTimer };
     if (!this.#hasMessage) await wait.sleep(sleepMs, keepWake, options);
     this.#isSleeping = false;
+  }
+
+  /**
+   * A holder can store the result of `once` during a pause. So a call that knows of a holder keeps looking for it. Any
+   * other one looks once more, because a holder may be about to put its keys back.
+   */
+  #chooseDelayInPauseMs(pauseMs: number): number {
+    const isLookup = this.#call.policy.needsNoLock !== undefined;
+    const looksAgain = isLookup && (this.#hasMetHolder || !this.#hasMetPause);
+    this.#hasMetPause = true;
+    return looksAgain ? Math.min(pauseMs, LOOK_AGAIN_MS) : pauseMs;
   }
 
   #backOff(failure: FailedAttempt, uniform: number): number {

@@ -2,7 +2,7 @@ import { type Clock, Election, once, type RedisNode, Redlock, Semaphore } from "
 import { markPaused, type SendOptions } from "@redlatch/core/internal";
 import { memoryNode } from "@redlatch/testing";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { notSent } from "../recording-node.ts";
+import { notSent, pause as sleep } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 /** Lets a node abstain from new locks, as an adapter does after a restart. */
@@ -22,13 +22,14 @@ function pauseNode(node: RedisNode, clock: Pick<Clock, "monotonicMs">, pauseMs: 
 const pause = (setup: TestSetup, index: number, pauseMs: number) =>
   pauseNode(setup.node(index), setup.clock, pauseMs);
 
+const KEEP = { keepMs: 60_000 };
+
 const WAITING_CALLS: Record<string, (redlock: Redlock, work: () => void) => Promise<unknown>> = {
   using: (redlock, work) => redlock.using("a", work),
   "using with two resources": (redlock, work) => redlock.using(["a", "b"], work),
   "a semaphore": (redlock, work) => new Semaphore(redlock, "a", 3).using(work),
   "tryUsing with outageWaitMs": (redlock, work) =>
     redlock.tryUsing("a", { outageWaitMs: 10_000 }, work),
-  once: (redlock, work) => once(redlock, "a", { keepMs: 60_000 }, work),
   "an election": (redlock, work) => new Election(redlock, "a").run(work, { once: true }),
 };
 
@@ -57,6 +58,27 @@ it.each([
   const error = await setup.failure(call(setup.redlock()));
   expect(setup.clock.monotonicMs()).toBe(3_000);
   expect(error).toMatchObject({ reason: "pause", votes: [{ quarantinedMs: 6_000 }] });
+});
+
+it("once looks a second time for a holder that has put its keys back, and then sleeps", async () => {
+  const setup = createSetup(1);
+  const abstentionsMs = pause(setup, 0, 9_000);
+  await setup.run(once(setup.redlock(), "a", KEEP, () => 1));
+  expect([abstentionsMs, setup.clock.monotonicMs()]).toEqual([[0, 1_000], 9_000]);
+  setup.node(0).memory.execute(["FLUSHALL"]);
+});
+
+it("once keeps looking during a pause for the result of a holder that it has met", async () => {
+  const setup = createSetup(1);
+  const working = once(setup.redlock(), "a", KEEP, () => sleep(setup.clock, 4_000));
+  await setup.clock.advance(10);
+  const waiting = once(setup.redlock(), "a", KEEP, () => {});
+  await setup.clock.advance(10);
+  const abstentionsMs = pause(setup, 0, 9_000);
+  await setup.run(Promise.all([working, waiting]));
+  expect(abstentionsMs.length).toBeGreaterThanOrEqual(8);
+  expect(abstentionsMs.length).toBeLessThanOrEqual(10);
+  setup.node(0).memory.execute(["FLUSHALL"]);
 });
 
 it("a call sleeps only until a majority is no longer paused", async () => {
