@@ -19,6 +19,7 @@ import {
   isMoved,
   isNotSent,
   isRedirection,
+  markNotSent,
   type RedisNode,
   removePassword,
   type SendOptions,
@@ -131,13 +132,16 @@ export class Router {
         const needsOwnConnection = this.#replication || (options.serverCheck && isMoved(error));
         const backlog = getRedirectionBacklog(master);
         const { key } = options;
+        // The server's own error would look like that of a client that cannot follow redirections.
+        const failure = markNotSent(new Error(MASTER_NOT_FOUND, { cause: error }));
         if (!needsOwnConnection)
           return backlog.send(
             () => driver.sendCommand(key, IS_READONLY, command, PLAIN_REPLY),
-            error,
+            failure,
           );
-        await backlog.send(() => driver.sendCommand(key, IS_READONLY, ["PTTL", key]), error);
+        await backlog.send(() => driver.sendCommand(key, IS_READONLY, ["PTTL", key]), failure);
         if (this.#findMaster(key) !== master) return this.send(command, options, name);
+        if (isMoved(error)) throw failure;
       }
       if (!isNotSent(error) || master.isOpen) throw error;
       // The pool no longer needed that client and closed it before our connection was open.
@@ -208,6 +212,9 @@ export class Router {
     }
   }
 }
+
+const MASTER_NOT_FOUND =
+  "the Cluster has moved the key, and its client has not reached the new master yet";
 
 /**
  * The commands that a master has redirected. They wait in the cluster's offline queue while its client reconnects. An

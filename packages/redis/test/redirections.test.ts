@@ -84,7 +84,10 @@ it.each([
   await vi.advanceTimersByTimeAsync(3_000);
   sendScript(node);
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(await peek(sendScript(node))).toMatchObject({ message: MOVED });
+  expect(await peek(sendScript(node))).toMatchObject({
+    code: "NOT_SENT",
+    cause: { message: MOVED },
+  });
   expect(cluster.calls).toHaveLength(1_101);
 
   reconnect(1);
