@@ -130,7 +130,8 @@ class Reentrant {
           : await this.#acquire(call, { ...options, signal: combineSignals(signal, leases) });
       const error = onLost === "throw" ? findError(leases, earlierReads) : undefined;
       // Other calls throw the same error, but not with this value.
-      if (error) throw result.ran ? error.copy().withValue(result.value) : error.copy();
+      if (error)
+        throw result.ran ? error.copy().withValue(result.value, { isNested: true }) : error.copy();
       return result;
     } catch (error) {
       noteThrown(error, leases);

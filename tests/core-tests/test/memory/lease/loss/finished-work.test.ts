@@ -47,20 +47,16 @@ it("a loss at the end of await using says that the block may have finished its w
   expect(error.message).toMatch(/may have finished its work.*onLost: "return"$/);
 });
 
-it("a nested call that outlasts its outer call says only once that its work has finished", async () => {
+it("a loss in a nested call does not say that the work around it has finished", async () => {
   const setup = createSetup(1);
   const locks = reentrant(setup.redlock());
-  const errors: unknown[] = [];
   const outer = locks.using("a", async () => {
     loseKeys(setup);
-    const nested = locks.using("a", () => pause(setup.clock, 20_000));
-    nested.catch((error) => errors.push(error));
-    await pause(setup.clock, 10_000);
+    await locks.using("a", () => pause(setup.clock, 10_000));
   });
-  errors.push(await setup.failure(outer));
-  await setup.clock.advance(20_000);
-  expect(errors).toHaveLength(2);
-  for (const error of errors) expect((error as Error).message.match(/finished/g)).toHaveLength(1);
+  const error = (await setup.failure(outer)) as Error;
+  expect(error.message).toMatch(/A nested call has returned.*may be incomplete$/);
+  expect(error.message).not.toContain("finished");
 });
 
 it.each([

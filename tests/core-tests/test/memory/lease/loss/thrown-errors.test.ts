@@ -176,7 +176,12 @@ describe("under reentrant", () => {
     );
     expect([outer?.value, errors[0]?.value]).toEqual(["outer", "first"]);
     expect(errors[0]).toBeInstanceOf(outer!.constructor);
-    expect(errors[0]).toMatchObject({ name: outer!.name, message: outer!.message });
+    expect(errors[0]).toMatchObject({
+      name: outer!.name,
+      message: expect.stringMatching(
+        /^the lease on "a" was lost: it was deleted by forceRelease\./,
+      ),
+    });
   });
 
   it("a nested call that never reads the signal resolves, although its caller was told to stop", async () => {
