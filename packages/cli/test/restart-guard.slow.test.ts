@@ -72,6 +72,29 @@ it.concurrent.for([
   test.expect(text).toMatch(/^error: .*quarantined for another .*Wait, or in a program/);
 });
 
+it.concurrent("elect says only once that the guard cannot work on the servers", async (test) => {
+  const { servers, environment } = await start(test, "5m");
+  const [first] = servers as [RealServer];
+  await first.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru", "maxmemory", "1gb");
+  const countScripts = async () =>
+    Number(
+      /cmdstat_eval:calls=(\d+)/.exec(String(await first.command("INFO", "commandstats")))?.[1],
+    );
+  const controller = new AbortController();
+  const oneNode = { ...environment, REDLATCH_NODES: first.url };
+  const { text, ended } = callRedlatch(
+    "elect job --ttl 3s --grace 500ms -- true",
+    oneNode,
+    controller.signal,
+  );
+  await test.expect.poll(text).toContain("noeviction");
+  const scripts = await countScripts();
+  await test.expect.poll(countScripts, { timeout: 30_000 }).toBeGreaterThan(scripts + 2);
+  controller.abort(new Interruption("SIGTERM"));
+  await ended;
+  test.expect(text().match(/no quorum/g)).toHaveLength(1);
+});
+
 it.concurrent("run does not sleep if a majority would be missing after the quarantine, too", async (test) => {
   const { servers, call } = await start(test, "30s");
   for (const server of servers.slice(1)) await server.command("HSET", "lock:job", "field", "value");

@@ -123,10 +123,15 @@ async function elect(
     });
     const campaign = new AbortController();
     onAbort(terminal.interrupted, () => campaign.abort(terminal.interrupted.reason));
+    let lastText = "";
     election.on("error", ({ error }) => {
+      const text = reasonText(error as Error);
+      // Such an error can return every second, until somebody changes the servers.
+      const isRepeated = text === lastText && isMisconfigured(error);
+      lastText = text;
       // A candidate that went on would look like a healthy standby, although it can never lead.
       if (isNodeListRefusal(error)) campaign.abort(mismatchError());
-      else say(terminal, reasonText(error as Error));
+      else if (!isRepeated) say(terminal, text);
     });
     // Rejects if too many servers time out or fail. `run` would wait for them.
     await election.leader();
@@ -140,6 +145,9 @@ async function elect(
     await close();
   }
 }
+
+const isMisconfigured = (error: unknown): boolean =>
+  isRedlockError(error, "QUORUM_UNREACHABLE") && error.reason === "configuration";
 
 /** Calls `listener` when the signal aborts, or now if it has. Returns a function that removes the listener. */
 function onAbort(signal: AbortSignal, listener: () => void): () => void {

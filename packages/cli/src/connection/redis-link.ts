@@ -190,7 +190,7 @@ export class RedisLink implements Link {
   }
 }
 
-/** No adapter stands before a shard, so this tells the driver's errors from the server's replies. */
+/** Commands to a shard bypass the adapter, so this marks the driver's own errors. */
 function throwMarked(error: Error): never {
   throw error.name === "ReplyError" ? error : markConnectionLost(error);
 }

@@ -77,7 +77,7 @@ function findRestartGap(server: Server, { run, fields }: ServerReading): string 
   return describeMissing(fields, SUCCESSOR_FIELDS, describeLoss(FAILOVER_PAUSE));
 }
 
-/** A reading does not say whether the server never evicts or only hides its memory, so INFO has to. */
+/** A reading does not say whether the server never evicts or only hides its memory, so this also reads INFO. */
 async function findEvictionGap(
   server: Server,
   { eviction }: ServerReading,
