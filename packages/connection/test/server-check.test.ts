@@ -254,6 +254,7 @@ describe("on a node that has never given a reading", () => {
     "CLUSTERDOWN The cluster is down",
     "TRYAGAIN Multiple keys request during rehashing of slot",
     "An error was signalled by the server - ClusterDown: The cluster is down",
+    "Too many Cluster redirections. Last error: ReplyError: CLUSTERDOWN The cluster is down",
     "Command timed out",
   ])("no lock is granted while the reading gets %s", async (message) => {
     const { lock } = await reconnectTo(new Error(message));

@@ -11,7 +11,7 @@ import {
 
 /** The replies of a server that will soon answer again. The second half is for drivers that rename or remove codes. */
 const TEMPORARY =
-  /^(LOADING|BUSY|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN)\b|ClusterDown|TryAgain|busy running/;
+  /\b(LOADING|BUSY|READONLY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN)\b|ClusterDown|TryAgain|busy running/;
 
 const isTemporary = (error: unknown): boolean =>
   TEMPORARY.test(errorText(error)) || isLoading(error) || isReplica(error);
