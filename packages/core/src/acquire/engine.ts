@@ -22,7 +22,7 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
-  /** Wakes the calls that sleep through a pause in batches. Thousands at once would time out behind each other. */
+  /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would time out. */
   readonly pauseTimer: SharedTimer;
   /** Calls of `using`, from their wait to their release. */
   readonly runningWork: WaitGroup;

@@ -43,7 +43,10 @@ export function createRefusal(
   if (!isAnswered) return new QuorumUnreachableError(resources, votes, nodes);
   // A ResourceHeldError would make `tryUsing` skip its work in silence.
   if (failure.isOwnKey)
-    return new QuorumUnreachableError(resources, votes, nodes, { cause: UNRELEASED_KEY });
+    return new QuorumUnreachableError(resources, votes, nodes, {
+      cause: UNRELEASED_KEY,
+      reason: "outage",
+    });
   const silentNodes = nodes - votes.filter((vote) => vote.outcome !== "failed").length;
   const rivalMayHold = rivalStays && rival.nodes + silentNodes >= quorumSize(nodes);
   const named = rivalMayHold ? rival : holder;

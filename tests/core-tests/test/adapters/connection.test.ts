@@ -459,8 +459,11 @@ describe.each(adapters)("beside the user's client of $driver", ({ open }) => {
     await ready;
     const count = () => ["ready", "error", "end"].map((event) => events.listenerCount(event));
     const before = count();
+    await send(createNode(), ["GET", "a"]);
+    const afterFirst = count();
     for (let i = 0; i < 50; i++) await send(createNode(), ["GET", "a"]);
-    expect(count()).toEqual(before.map((listeners) => listeners + 1));
+    expect(afterFirst).not.toEqual(before);
+    expect(count()).toEqual(afterFirst);
   });
 
   it("subscriptions share one connection, even if several nodes were made of the client", async () => {

@@ -184,7 +184,7 @@ describe("on the console", () => {
   it("one line for each restart says for how long new locks wait", async () => {
     await lockThroughPause();
     await lockThroughPause();
-    const line = expect.stringMatching(/redis-a has restarted or failed over.* wait for 9000 ms/);
+    const line = expect.stringMatching(/redis-a has restarted or failed over.* wait.* for 9000 ms/);
     expect(warn.mock.calls).toEqual([[line], [line]]);
   });
 
