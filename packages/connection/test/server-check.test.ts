@@ -458,16 +458,22 @@ it.each([
   },
 );
 
-it("a Cluster's master that is read long after its start abstains only for the time of the holders", async () => {
-  const { lock, place } = await connectToCluster();
-  const endFirst = place("a", "host:1", startRun("old"));
-  await lock();
-  await pass(1_000);
-  endFirst();
-  await pass(HOUR_MS);
-  place("a", "host:1", startRun("new", { ageMs: 7_000, loadedKeys: 1 }));
-  expect(await lock()).toBe(2_000);
-});
+it.each([
+  [0, 4_000],
+  [7_000, 2_000],
+])(
+  "a Cluster's master that runs a script %i ms after its start abstains for %i ms",
+  async (ageMs, leftMs) => {
+    const { lock, place } = await connectToCluster();
+    const endFirst = place("a", "host:1", startRun("old"));
+    await lock();
+    await pass(1_000);
+    endFirst();
+    await pass(HOUR_MS);
+    place("a", "host:1", startRun("new", { ageMs, loadedKeys: 1 }));
+    expect(await lock()).toBe(leftMs);
+  },
+);
 
 it("a master that refuses INFO does not turn off the check of the others", async () => {
   const { lock, place } = await connectToCluster();

@@ -40,6 +40,8 @@ export class ServerHistory {
   #latestChangeMs = -Infinity;
   #replacedMs = -Infinity;
   #readyMs = -Infinity;
+  /** A Cluster with `cluster-allow-reads-when-down` runs scripts before this time, but rejects their writes. */
+  #earliestReadyMs = -Infinity;
   #noticedMs = -Infinity;
   /** When the server last rejected a reading because it was loading its data. */
   #loadingMs = -Infinity;
@@ -138,9 +140,9 @@ export class ServerHistory {
     this.#wasReadable = isReadable;
   }
 
-  /** Notes that the known run has executed a script with keys, so that it is ready by now, even in a Cluster. */
+  /** Notes that the known run has executed a script with keys, so that a Cluster's master needs no more time to start. */
   noteReady(): void {
-    this.#readyMs = Math.min(this.#readyMs, performance.now());
+    this.#readyMs = Math.min(this.#readyMs, Math.max(performance.now(), this.#earliestReadyMs));
   }
 
   noteLoading(): void {
@@ -175,6 +177,7 @@ export class ServerHistory {
     if (!hasKeptLocks) this.#noteChange(restartMs, restartMs);
     const loadedMs = Math.min(performance.now(), this.#estimateLoadedMs(run));
     this.#readyMs = this.address === undefined ? loadedMs : loadedMs + CLUSTER_START_MS;
+    this.#earliestReadyMs = Math.max(run.latestStartMs, this.#loadingMs) + CLUSTER_START_MS;
     if (!known) return;
     // If a proxy has kept the connection open, the last answers may have come from the new run.
     const isSameConnection = contact === known.contact;
