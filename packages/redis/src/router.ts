@@ -130,16 +130,17 @@ export class Router {
         // The command was not executed. The driver finds the new place of the key, but would neither wait for the
         // replicas nor check the server. If that matters, it only gets a command that makes it update its slots.
         const needsOwnConnection = this.#replication || (options.serverCheck && isMoved(error));
-        const backlog = getRedirectionBacklog(master);
         const { key } = options;
-        // The server's own error would look like that of a client that cannot follow redirections.
         const failure = markNotSent(new Error(MASTER_NOT_FOUND, { cause: error }));
+        const sendToCluster = (send: () => Promise<unknown>): Promise<unknown> =>
+          getRedirectionBacklog(master)
+            .send(send, failure)
+            .catch((cause) => {
+              throw isMoved(cause) ? failure : cause;
+            });
         if (!needsOwnConnection)
-          return backlog.send(
-            () => driver.sendCommand(key, IS_READONLY, command, PLAIN_REPLY),
-            failure,
-          );
-        await backlog.send(() => driver.sendCommand(key, IS_READONLY, ["PTTL", key]), failure);
+          return sendToCluster(() => driver.sendCommand(key, IS_READONLY, command, PLAIN_REPLY));
+        await sendToCluster(() => driver.sendCommand(key, IS_READONLY, ["PTTL", key]));
         if (this.#findMaster(key) !== master) return this.send(command, options, name);
         if (isMoved(error)) throw failure;
       }
@@ -213,6 +214,7 @@ export class Router {
   }
 }
 
+/** Takes the place of MOVED, which would look like the error of a client that is not a Cluster's. */
 const MASTER_NOT_FOUND =
   "the Cluster has moved the key, and its client has not reached the new master yet";
 

@@ -41,6 +41,15 @@ it("a pool passes a redirection on, as it cannot follow one", async () => {
   expect(await peek(sendScript(node))).toMatchObject({ message: MOVED });
 });
 
+it("a cluster that gives up following MOVED does not look like a client that is no cluster", async () => {
+  const { cluster, node } = await createRefusedNode(MOVED);
+  cluster.answer = () => Promise.reject(new Error(MOVED));
+  expect(await peek(sendScript(node))).toMatchObject({
+    code: "NOT_SENT",
+    message: expect.stringContaining("has not reached the new master"),
+  });
+});
+
 it("with minReplicas, a script follows MOVED over a connection that waits for the new master's replicas", async () => {
   const { cluster, node } = await createRefusedNode(MOVED, { minReplicas: 1 });
   const successor = new FakeClient();
