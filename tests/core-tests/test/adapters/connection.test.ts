@@ -425,7 +425,7 @@ describe.each(clients)("under an ACL with $driver", ({ connect }) => {
   });
 });
 
-describe.each(adapters)("beside the user's client of $driver", ({ open }) => {
+describe.each(adapters)("beside the user's client of $driver", ({ driver, open }) => {
   it("commands are sent in the order of their calls, even if a listener to ready sends one", async () => {
     const client = open(server.url);
     const node = client.createNode();
@@ -459,11 +459,10 @@ describe.each(adapters)("beside the user's client of $driver", ({ open }) => {
     await ready;
     const count = () => ["ready", "error", "end"].map((event) => events.listenerCount(event));
     const before = count();
-    await send(createNode(), ["GET", "a"]);
-    const afterFirst = count();
     for (let i = 0; i < 50; i++) await send(createNode(), ["GET", "a"]);
-    expect(afterFirst).not.toEqual(before);
-    expect(count()).toEqual(afterFirst);
+    // With node-redis, the check of the database also listens for "ready".
+    const added = [driver.startsWith("node-redis") ? 2 : 1, 1, 1];
+    expect(count().map((listeners, index) => listeners - before[index]!)).toEqual(added);
   });
 
   it("subscriptions share one connection, even if several nodes were made of the client", async () => {

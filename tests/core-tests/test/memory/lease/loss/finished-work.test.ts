@@ -59,6 +59,23 @@ it("a loss in a nested call does not say that the work around it has finished", 
   expect(error.message).not.toContain("finished");
 });
 
+it("a nested call that outlasts its outer call gets only one note about its work", async () => {
+  const setup = createSetup(1);
+  const locks = reentrant(setup.redlock());
+  const errors: unknown[] = [];
+  const outer = locks.using("a", async () => {
+    loseKeys(setup);
+    const nested = locks.using("a", () => pause(setup.clock, 20_000));
+    nested.catch((error) => errors.push(error));
+    await pause(setup.clock, 10_000);
+  });
+  errors.push(await setup.failure(outer));
+  await setup.clock.advance(20_000);
+  expect(errors).toHaveLength(2);
+  for (const error of errors)
+    expect((error as Error).message.match(/has finished|A nested call/g)).toHaveLength(1);
+});
+
 it.each([
   ["has returned", true],
   ["has thrown the reason of its signal", false],
