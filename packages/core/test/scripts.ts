@@ -11,6 +11,7 @@ export type ScriptKind =
   | "release"
   | "check"
   | "look"
+  | "restore"
   | "record"
   | "leader"
   | "announce"
@@ -41,6 +42,7 @@ const byKind: Record<ScriptKind, Script[]> = {
   release: [RELEASE, lua.PERMIT_RELEASE, lua.READER_RELEASE, lua.ONCE_STORE, lua.BY_OWNER_RELEASE],
   check: [lua.MUTEX_CHECK],
   look: [READ_HOLDER, lua.READER_READ, lua.READER_LIST],
+  restore: [lua.MUTEX_RESTORE],
   record: [lua.ELECTION_WRITE_RECORD],
   leader: [lua.ELECTION_READ_LEADER],
   announce: [lua.READER_ANNOUNCE_WRITER],

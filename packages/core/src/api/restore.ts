@@ -1,7 +1,7 @@
 import type { Engine } from "../acquire/engine.ts";
 import { LeaseLostError, QuorumUnreachableError, withUsualCauses } from "../base/errors.ts";
 import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
-import { isComplete, majorityAnswer, quorumSize } from "../base/tally.ts";
+import { isComplete, type MajorityAnswer, majorityAnswer, quorumSize } from "../base/tally.ts";
 import { checkLength, checkOption, normalizeResources } from "../base/validate.ts";
 import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
 import { keyValue, type Vote } from "../base/vote.ts";
@@ -10,6 +10,7 @@ import { LeaseState } from "../lease/lease-state.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
 import { Turn } from "../queue/turn.ts";
 import { Claim } from "../quorum/claim.ts";
+import type { Round } from "../quorum/round.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 
@@ -30,8 +31,8 @@ export function checkHandle(handle: LeaseHandle): void {
 }
 
 /**
- * Restores a lease: asks every node whether its keys still have the lease's token, and how long they live. The new
- * deadline counts from the time of this question, because another machine's clock cannot be trusted.
+ * Restores a lease. Each node that still has the handle's token replaces it with a new one, so only one call can get a
+ * majority. The deadline counts from the time of this command, because another machine's clock cannot be trusted.
  */
 export async function restore(
   engine: Engine,
@@ -40,57 +41,91 @@ export async function restore(
 ): Promise<LeaseState> {
   const resources = normalizeResources(handle.resources);
   const { nodeGroup, activeWaits } = engine;
-  const { token, owner, fencingToken } = handle;
+  const { owner, fencingToken } = handle;
   const { driftFactor, signal, fencing } = settings;
   if (fencing && fencingToken === undefined) {
     throw new TypeError("the handle has no fencing token: restore it with { fencing: false }");
   }
   const mutex = new MutexPrimitive(resources, settings);
+  const former = { value: keyValue(handle.token, owner), fence: undefined };
+  const token = settings.random.token();
   const claim = new Claim(nodeGroup, settings, mutex, {
     value: keyValue(token, owner),
     fence: fencingToken,
   });
   const wait = new CancellableWait(nodeGroup.clock, 0, signal, activeWaits);
+  let round: Round | undefined;
   try {
     wait.throwIfStopped();
     const start = readClocks(nodeGroup.clock);
-    const round = claim.confirmKeys();
-    const limitMs = roundTimeoutMs(nodeGroup.nodes, settings);
-    const majority = await wait.untilDecided(round, (tally) => {
-      const answer = majorityAnswer(tally);
-      // If the first nodes keep the keys only briefly, the others may keep them longer.
-      const isBrief = quorumRemainingMs(round.votes, tally.nodes) < limitMs;
-      return answer === "yes" && isBrief && !isComplete(tally) ? undefined : answer;
-    });
+    round = claim.restore((node) => mutex.restore(node, claim, former.value));
+    const majority = await waitForMajority(claim, round, wait);
     wait.throwIfStopped();
     const { votes, nodes } = round;
     if (majority === "unknown") throw new QuorumUnreachableError(resources, votes, nodes);
     const leftMs = quorumRemainingMs(votes, nodes);
     const deadline = deadlineAfter(start, leftMs, driftFactor);
     const validityMs = remainingMs(deadline, readClocks(nodeGroup.clock));
-    if (majority === "no" || validityMs <= 0) {
-      const why = "lost: it is no longer held on a majority of the nodes";
-      // Only the message depends on the other machine's clock.
-      const isEarly =
-        majority === "no" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
-      const earlyWhy = withUsualCauses(
-        `${why}. Either it was restored and released before, or its keys are gone`,
-      );
-      throw new LeaseLostError(resources, isEarly ? earlyWhy : why, votes);
-    }
+    if (majority === "no" || validityMs <= 0)
+      throw new LeaseLostError(resources, describeLoss(handle, majority, start), votes);
+
+    claim.hold();
     const heldSince = localHeldSince(handle, start, leftMs);
     const lock = { token, owner, claim, deadline, heldSince };
-    const turn = new Turn(engine, mutex, settings);
-    // Another process may restore the same handle, so the keys must not outlive this lease.
-    turn.preventStreak();
-    claim.hold();
-    const leaseState = new LeaseState(engine, turn, lock, validityMs);
+    const leaseState = new LeaseState(engine, new Turn(engine, mutex, settings), lock, validityMs);
     leaseState.extender.postponeLimit(settings.ttlMs);
+    const formerKeys = new Claim(nodeGroup, settings, mutex, former);
+    const cleanUp = releaseFormerKeys(formerKeys, round, Math.max(handle.ttlMs, leftMs));
+    nodeGroup.background.track(cleanUp, settings.waitUntil);
     nodeGroup.events.emit("acquired", { resources, attempts: 1, waitedMs: wait.waitedMs() });
     return leaseState;
+  } catch (error) {
+    // The keys get the handle's token back, so that the caller or another receiver can try again.
+    if (round) claim.undo(round, { wrap: (node) => mutex.restore(node, former, claim.value) });
+    throw error;
   } finally {
     wait.end();
   }
+}
+
+function waitForMajority(
+  { nodeGroup, settings }: Claim,
+  round: Round,
+  wait: CancellableWait,
+): Promise<MajorityAnswer> {
+  const limitMs = roundTimeoutMs(nodeGroup.nodes, settings);
+  return wait.untilDecided(round, (tally) => {
+    const answer = majorityAnswer(tally);
+    // If the first nodes keep the keys only briefly, the others may keep them longer.
+    const isBrief = quorumRemainingMs(round.votes, tally.nodes) < limitMs;
+    return answer === "yes" && isBrief && !isComplete(tally) ? undefined : answer;
+  });
+}
+
+function describeLoss(handle: LeaseHandle, majority: MajorityAnswer, start: Instant): string {
+  const why = "lost: it is no longer held on a majority of the nodes";
+  // Only the message depends on the other machine's clock.
+  const isEarly = majority === "no" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
+  return isEarly
+    ? withUsualCauses(`${why}. Either its handle was restored before, or its keys are gone`)
+    : why;
+}
+
+/**
+ * Releases the keys with the handle's token on the nodes that have not replaced it. Such a node may have missed the
+ * command, or may still get the first process's acquisition. An extension then sets the new keys there.
+ *
+ * @param ttlMs - How long those keys may live.
+ */
+async function releaseFormerKeys(formerKeys: Claim, round: Round, ttlMs: number): Promise<void> {
+  await round.complete();
+  if (round.tally.granted === round.nodes) return;
+  const { keyStates } = formerKeys;
+  keyStates.noteTtl(ttlMs);
+  round.votesByNode.forEach((vote, index) => {
+    if (vote?.outcome !== "granted") keyStates.noteWrite(index);
+  });
+  formerKeys.release({ isUndo: true });
 }
 
 /**

@@ -67,8 +67,11 @@ export function lossReason(tally: Tally): "held" | "unreachable" | undefined {
   return undefined;
 }
 
-/** What a majority answers to a command about our own keys. `unknown` if all have voted and there is no majority. */
-export function majorityAnswer(tally: Tally): "yes" | "no" | "unknown" | undefined {
+/** `unknown` if all have voted and there is no majority. */
+export type MajorityAnswer = "yes" | "no" | "unknown";
+
+/** What a majority answers to a command about our own keys. */
+export function majorityAnswer(tally: Tally): MajorityAnswer | undefined {
   const quorum = quorumSize(tally.nodes);
   if (tally.granted >= quorum) return "yes";
   if (tally.denied > tally.nodes - quorum) return "no";

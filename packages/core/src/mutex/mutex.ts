@@ -1,5 +1,6 @@
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
+import { type GrantedVote, parseVote, type Vote } from "../base/vote.ts";
 import {
   MUTEX_ACQUIRE,
   MUTEX_CHECK,
@@ -7,6 +8,7 @@ import {
   MUTEX_READ,
   MUTEX_RELEASE,
   MUTEX_REPAIR,
+  MUTEX_RESTORE,
 } from "../lua/scripts.generated.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
 import { buildWithFences, buildWithProposal } from "../quorum/fencing-token.ts";
@@ -52,4 +54,18 @@ export class MutexPrimitive implements Primitive {
   check({ value }: Contents): ScriptCommand {
     return { script: MUTEX_CHECK, keys: this.#keys, args: [value] };
   }
+
+  /** Replaces `formerValue` in the keys with the value of `contents`. */
+  restore(node: RedisNode, contents: Contents, formerValue: string): ScriptCommand {
+    const command = buildWithFences(MUTEX_RESTORE, this.#keys, node, contents, 0);
+    const args = [...command.args, "former", formerValue];
+    return { ...command, args, formerValue, parse: parseRestoreVote, isRepeatable: true };
+  }
+}
+
+/** Converts a reply of `lua/mutex/restore.lua` to a vote. */
+function parseRestoreVote(node: string, text: string, value: string): Vote {
+  const reply = text.replace(/^again /, "");
+  const vote = parseVote(node, reply, value);
+  return reply === text ? vote : { ...(vote as GrantedVote), hadKeys: true };
 }

@@ -51,8 +51,6 @@ export interface EndedLease {
   readonly now: Instant;
 }
 
-export const NO_STREAK: Streak = { sinceMs: 0, untilMs: 0, successors: 0 };
-
 /** @param waitingTasks - How many tasks wait behind the first holder. Infinity if no other process is known to wait. */
 export const beginStreak = (
   nowMs: number,

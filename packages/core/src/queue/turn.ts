@@ -21,7 +21,6 @@ import {
   continueStreak,
   type EndedLease,
   mayContinue,
-  NO_STREAK,
   type Streak,
 } from "./streak.ts";
 
@@ -215,11 +214,6 @@ export class Turn {
   giveUp(): void {
     this.detach();
     this.queue.leave(this.entry);
-  }
-
-  /** Lets no other task continue after this one's lease. Call it before `hold`. */
-  preventStreak(): void {
-    this.#streak = NO_STREAK;
   }
 
   /** Whether the call may keep what the nodes have granted. */

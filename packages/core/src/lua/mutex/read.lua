@@ -11,20 +11,11 @@ local value = ARGV[1]
 local options = readOptions(ARGV)
 local keys = splitKeys(KEYS, options)
 
--- If a fence is larger than our token, another client has held the lock since, and a late command has set our key
--- again.
-local function isOvertaken()
-  for _, key in ipairs(keys.fences) do
-    if tonumber(redis.call('GET', key) or 0) > tonumber(options.fence) then return true end
-  end
-  return false
-end
-
 -- Returns the reply, and the number of the key that another client holds.
 local function readHolder()
   local ours, denial, taken = findHolder(keys.own, value)
   if denial then return denial, taken end
-  if ours < #keys.own or (options.fence and isOvertaken()) then return '' end
+  if ours < #keys.own then return '' end
 
   local shortestMs = math.huge
   for _, key in ipairs(keys.own) do
