@@ -1,5 +1,8 @@
 import { majorityAnswer, quorumSize } from "../base/tally.ts";
 import { laterBy, laterDeadline, remainingMs } from "../base/validity.ts";
+import type { Vote } from "../base/vote.ts";
+import { FirstPlace } from "../line/first-place.ts";
+import type { Lines } from "../line/lines.ts";
 import type { Claim } from "../quorum/claim.ts";
 import { putBack } from "../quorum/repair.ts";
 import type { Round } from "../quorum/round.ts";
@@ -18,6 +21,7 @@ const RETRIES_UNTIL_OUTAGE = 3;
 /** What the lost keys of one Redlock share. */
 interface LostKeysHost {
   readonly timer: SharedTimer;
+  readonly lines: Lines;
   /** Whether these keys may send the next round of an outage. */
   mayProbe(): boolean;
   onEnd(): void;
@@ -41,6 +45,10 @@ export interface LostLease {
   readonly keepsKeys: boolean;
   /** Whether it would still be extended if it had not been lost. */
   wouldRenew(): boolean;
+  /** Called each time that its keys get more time. */
+  onRenewal(): void;
+  /** Called once, when nobody looks after its keys any more. */
+  onEnd(): void;
 }
 
 /**
@@ -52,6 +60,7 @@ export interface LostLease {
  * | too many lack them, although their server has stayed | they are given up, because somebody deleted them  |
  * | a majority has them, and no server was replaced      | they are given up, because the lease just expired |
  * | a server was replaced                                | they are set when free, and live as a lease would |
+ * | a replaced server has another token                  | they wait for it, before all calls in the line    |
  * | nothing certain                                      | the nodes are asked again                         |
  */
 export class LostKeys {
@@ -61,7 +70,9 @@ export class LostKeys {
   /** How long the keys may live. It moves only after they have come back. */
   #until: Instant;
   #wentWithServer = false;
-  #isAsking = false;
+  /** The round in flight, with the decision that follows it. */
+  #asking: Promise<void> | undefined;
+  #firstPlace: FirstPlace | undefined;
   /** Whether a server was replaced during the current round. */
   #isRoundOutdated = false;
   #retries = 0;
@@ -83,13 +94,19 @@ export class LostKeys {
   /** Asks the nodes for the keys, and their adapters whether the servers were replaced. */
   examine(): void {
     this.#retries = 0;
-    if (this.#isAsking) this.#isRoundOutdated = true;
+    if (this.#asking) this.#isRoundOutdated = true;
     else this.#ask({ readsServers: true });
   }
 
-  /** Sends no more commands, and leaves the keys as they are. */
+  /** Resolves when the round in flight is over, and the keys have been sent to the servers that it found replaced. */
+  async finishRound(): Promise<void> {
+    await this.#asking;
+  }
+
+  /** Sets and extends no more keys, and leaves them as they are. */
   stop(): void {
     this.#cancelTimer?.();
+    this.#firstPlace?.leaveAll();
     this.claim.letGo();
     this.#host.onEnd();
   }
@@ -100,19 +117,21 @@ export class LostKeys {
     if (!this.#lease.keepsKeys) this.claim.release();
   }
 
-  async #ask({ readsServers }: { readsServers: boolean }): Promise<void> {
+  #ask({ readsServers }: { readsServers: boolean }): void {
     if (this.#isOver) return;
     this.#cancelTimer?.();
     this.#renew();
-    if (this.#leftMs() < 1 && !this.#lease.wouldRenew()) return this.giveUp();
     const isInOutage = !this.#wentWithServer && this.#retries > RETRIES_UNTIL_OUTAGE;
-    if (isInOutage && !this.#host.mayProbe()) return this.#retry();
+    if (this.#leftMs() < 1 && !this.#lease.wouldRenew()) this.giveUp();
+    else if (isInOutage && !this.#host.mayProbe()) this.#retry();
+    else this.#asking = this.#askNodes({ readsServers });
+  }
 
+  async #askNodes({ readsServers }: { readsServers: boolean }): Promise<void> {
     const isRenewal = this.#wentWithServer;
-    this.#isAsking = true;
     this.#isRoundOutdated = false;
     const answers = await this.#runRound({ readsServers });
-    this.#isAsking = false;
+    this.#asking = undefined;
     if (this.#isOver) return;
 
     const hasUnexplainedDenial = answers.round.tally.denied > 0 && !readsServers;
@@ -159,7 +178,7 @@ export class LostKeys {
     // A key that has survived the restart may have almost no TTL left, so it is renewed immediately.
     if (this.#wentWithServer && !isRenewal && tally.granted > 0) this.#askAfter(0);
     else if (hasMajority) this.#askAfter(this.#untilRenewalMs());
-    else this.#retry();
+    else this.#retry(untilRivalExpiresMs(round.votes));
   }
 
   #putBackWhereFree({ round, putBackOn }: Answers): void {
@@ -170,7 +189,13 @@ export class LostKeys {
 
   #putBack(index: number): void {
     this.#renew();
-    putBack(this.claim, index, this.#leftMs());
+    putBack(this.claim, index, this.#leftMs(), ({ outcome }) => {
+      if (outcome === "granted") this.#firstPlace?.leave(index);
+      if (outcome !== "denied" || this.#isOver) return;
+      // The other token may be that of a live holder, so it is never replaced.
+      this.#firstPlace ??= new FirstPlace(this.#host.lines, this.claim);
+      this.#firstPlace.take(index);
+    });
   }
 
   /** Gives keys that have come back the time that an extension would give their lease now. */
@@ -178,6 +203,7 @@ export class LostKeys {
     if (!this.#wentWithServer || !this.#lease.wouldRenew()) return;
     const now = this.#now();
     this.#until = laterDeadline(this.#until, laterBy(now, this.#lease.ttlMs), now);
+    this.#lease.onRenewal();
   }
 
   #askAfter(delayMs: number): void {
@@ -189,8 +215,8 @@ export class LostKeys {
     return this.#lease.wouldRenew() ? this.#lease.ttlMs * EXTEND_AT : this.#leftMs();
   }
 
-  #retry(): void {
-    const delayMs = retryDelayMs(this.#lease.ttlMs, this.#retries++);
+  #retry(withinMs = Infinity): void {
+    const delayMs = Math.min(retryDelayMs(this.#lease.ttlMs, this.#retries++), withinMs);
     this.#askAfter(this.#lease.wouldRenew() ? delayMs : Math.min(delayMs, this.#leftMs()));
   }
 
@@ -205,6 +231,12 @@ export class LostKeys {
   #now(): Instant {
     return readClocks(this.claim.nodeGroup.clock);
   }
+}
+
+/** Until the first key of another holder has expired. From then on, calls that ignore the line can get the lock. */
+function untilRivalExpiresMs(votes: readonly Vote[]): number {
+  const remaining = votes.map((vote) => vote.outcome === "denied" && vote.remainingMs);
+  return Math.min(...remaining.filter((ms) => typeof ms === "number")) + 1;
 }
 
 /** The delay doubles up to the lease's own retry delay, but at most to `LONGEST_RETRY_MS`. */

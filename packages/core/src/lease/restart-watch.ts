@@ -2,6 +2,7 @@ import type { RedisNode, ReplacementListener } from "../base/redis-node.ts";
 import { reactsToRestarts, type Settings } from "../base/settings.ts";
 import type { Holder } from "../base/tally.ts";
 import { keyValue } from "../base/vote.ts";
+import { Lines } from "../line/lines.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { LinkedList } from "../runtime/linked-list.ts";
@@ -27,6 +28,7 @@ interface WatchedLease extends ExtendedLease {
  */
 export class RestartWatch {
   readonly #nodes: readonly RedisNode[];
+  readonly #lines: Lines;
   readonly #leases: LinkedList<WatchedLease>;
   /** Runs its callbacks in batches, so that the commands of many leases do not time out behind each other. */
   readonly #timer: SharedTimer;
@@ -41,17 +43,19 @@ export class RestartWatch {
 
   /** Returns undefined if no node checks its server, or if the user has turned that off. */
   static ifNeeded(
-    { nodes }: NodeGroup,
+    nodeGroup: NodeGroup,
     settings: Settings,
     leases: LinkedList<WatchedLease>,
     timer: SharedTimer,
   ): RestartWatch | undefined {
-    const isNeeded = reactsToRestarts(settings) && nodes.some((node) => node.watchServer);
-    return isNeeded ? new RestartWatch(nodes, leases, timer) : undefined;
+    const isNeeded = reactsToRestarts(settings) && nodeGroup.nodes.some((node) => node.watchServer);
+    return isNeeded ? new RestartWatch(nodeGroup, leases, timer) : undefined;
   }
 
-  constructor(nodes: readonly RedisNode[], leases: LinkedList<WatchedLease>, timer: SharedTimer) {
+  constructor(nodeGroup: NodeGroup, leases: LinkedList<WatchedLease>, timer: SharedTimer) {
+    const { nodes } = nodeGroup;
     this.#nodes = nodes;
+    this.#lines = new Lines(nodeGroup);
     this.#leases = leases;
     this.#timer = timer;
     this.#listeners = nodes.map((_, index) => (isOnServer) => this.#tellHolders(index, isOnServer));
@@ -86,9 +90,12 @@ export class RestartWatch {
     if (this.#isClosed) return undefined;
     const keys = new LostKeys(lease, {
       timer: this.#timer,
+      lines: this.#lines,
       mayProbe: () => this.#mayProbe(lease.claim.nodeGroup.clock),
       onEnd: () => {
-        if (this.#lostKeys.delete(keys)) this.removeHolder();
+        if (!this.#lostKeys.delete(keys)) return;
+        this.removeHolder();
+        lease.onEnd();
       },
     });
     this.#lostKeys.add(keys);

@@ -92,7 +92,7 @@ export class Lines {
  * Folds a random token into at most 12 digits, which keeps the arithmetic exact. `Random.uniform` would not do, because
  * it gives the same numbers in restored copies of a virtual machine, and is often a constant in tests.
  */
-function foldToHexDigits(token: string, count: number): string {
+export function foldToHexDigits(token: string, count: number): string {
   let number = 0;
   for (const letter of token)
     number = (number * FOLDING_FACTOR + letter.charCodeAt(0)) % 16 ** count;

@@ -132,8 +132,8 @@ export function repairOtherChoice(keys: RepairedKeys, index: number, vote: Vote)
 }
 
 /** Sets the keys of a lost lease on one node for `leftMs`. */
-export function putBack(keys: RepairedKeys, index: number, leftMs: number): void {
-  if (keys.phase === "lost") sendRepair(keys, index, leftMs);
+export function putBack(keys: RepairedKeys, index: number, leftMs: number, onVote: OnVote): void {
+  if (keys.phase === "lost") sendRepair(keys, index, leftMs, onVote);
 }
 
 /** Sets the keys on one node for `leftMs`, as long as this process has the lease. */

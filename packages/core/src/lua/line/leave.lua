@@ -1,4 +1,5 @@
--- Removes a waiter that gives up from the line. If it was the first one, wakes the next.
+-- Removes a waiter that gives up from the line. If it was the first one, wakes the next. With the action `undo`, puts
+-- the waiter into its place instead.
 --
 -- KEYS:  the lock, by which drivers and proxies route the command. Then the line.
 -- ARGV:  '' and 0. Options: the line.
