@@ -189,7 +189,7 @@ it("an abort at any moment before a restored lease is reported rejects with its 
     const acquired = heard(redlock, "acquired");
     const caller = new AbortController();
     // The second of three answers decides; the abort comes ever later after it.
-    setup.node(1).fault = only("look", async (sent, execute) => {
+    setup.node(1).fault = only("restore", async (sent, execute) => {
       const reply = await late(setup.clock, 10)(sent, execute);
       afterMicrotasks(count, () => {
         told.push(acquired.length > 0);
@@ -197,12 +197,13 @@ it("an abort at any moment before a restored lease is reported rejects with its 
       });
       return reply;
     });
-    setup.node(2).fault = only("look", lost);
+    setup.node(2).fault = only("restore", lost);
     const seen = setup.watch(redlock.restore(handle, { signal: caller.signal }));
     await setup.clock.advance(10);
     if (told[count]) expect(seen.state, `${count}`).toBe("resolved");
     else expect(seen, `${count}`).toMatchObject({ state: "rejected", error: "stop" });
     for (const node of setup.nodes) node.fault = undefined;
+    await setup.clock.advance(1_000);
     await setup.release(seen.value ?? (await setup.run(redlock.restore(handle))));
   }
   // The aborts cover every moment from before the deciding answer counts until after the lease is reported.

@@ -84,7 +84,7 @@ it("close at any moment before a restored lease is reported rejects the restore"
     const redlock = setup.redlock();
     const acquired = heard(redlock, "acquired");
     // The second of three answers decides; the closing comes ever later after it.
-    setup.node(1).fault = only("look", async (sent, execute) => {
+    setup.node(1).fault = only("restore", async (sent, execute) => {
       const reply = await late(setup.clock, 10)(sent, execute);
       afterMicrotasks(count, () => {
         told.push(acquired.length > 0);
@@ -92,12 +92,13 @@ it("close at any moment before a restored lease is reported rejects the restore"
       });
       return reply;
     });
-    setup.node(2).fault = only("look", lost);
+    setup.node(2).fault = only("restore", lost);
     const seen = setup.watch(redlock.restore(handle));
     await setup.clock.advance(10);
     if (told[count]) expect(seen.state, `${count}`).toBe("resolved");
     else expect(seen.error, `${count}`).toBeInstanceOf(RedlockClosedError);
     for (const node of setup.nodes) node.fault = undefined;
+    await setup.clock.advance(1_000);
     await setup.release(seen.value ?? (await setup.run(setup.redlock().restore(handle))));
   }
   expect(told).toEqual([...told].sort());

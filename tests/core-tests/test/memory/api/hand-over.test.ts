@@ -17,7 +17,7 @@ it("handing a lease over gives plain JSON with which another process continues",
     heldSinceMs: setup.clock.wallMs(),
   });
   const taker = await setup.run(setup.redlock().restore(handle));
-  expect(taker.token).toBe(giver.token);
+  expect(setup.values()).toEqual(Array(5).fill(`${taker.token}:me:1\nx`));
   expect(taker.resources).toEqual(["a", "b"]);
   expect(taker.isHeld()).toBe(true);
   expect(await setup.release(taker)).toBe("released");
@@ -68,6 +68,7 @@ it("a repair on a node without its script does not outlive the release by the ne
 
 it("an extension is not sent to a suspected node after its lease was handed over", async () => {
   const setup = createSetup(3);
+  setup.quietAfterMs = 12_000;
   const redlock = setup.redlock();
   setup.node(2).fault = lost;
   const giver = await setup.run(redlock.acquire("a"));
@@ -137,7 +138,7 @@ it.each([
 
 it("releasing a restored lease asks each node once if all have shown the keys, the last one late", async () => {
   const setup = createSetup(3);
-  setup.node(2).fault = only("look", slowReply(setup.clock, 300));
+  setup.node(2).fault = only("restore", slowReply(setup.clock, 300));
   const giver = await setup.run(setup.redlock().acquire("a"));
   const taker = await setup.run(setup.redlock().restore(giver.handOver()));
   await setup.clock.advance(300);
@@ -172,13 +173,13 @@ describe("restoring", () => {
       const ttls = [1_000, 9_000, 4_000, 7_000, 2_000];
       for (const [index, ms] of ttls.entries()) {
         setup.node(index).memory.execute(["PEXPIRE", "lock:a", String(ms)]);
-        if (!fast.includes(index)) setup.node(index).fault = only("look", lost);
+        if (!fast.includes(index)) setup.node(index).fault = only("restore", lost);
       }
       const taker = await setup.run(setup.redlock().restore(giver.handOver()));
       const least = Math.min(...fast.map((index) => ttls[index] ?? 0));
       expect(taker.remainingMs()).toBe(least - Math.ceil(least * 0.01) - 2);
       await setup.release(taker);
-      await setup.clock.settle();
+      await setup.clock.advance(1_000);
     }
   });
 
@@ -186,7 +187,7 @@ describe("restoring", () => {
     const setup = createSetup(3);
     const giver = await setup.run(setup.redlock().acquire("a"));
     for (const node of setup.nodes) {
-      node.fault = only("look", async (_, execute) => {
+      node.fault = only("restore", async (_, execute) => {
         const reply = await execute();
         await new Promise<void>((resolve) => void setup.clock.after(300, resolve));
         return reply;
@@ -298,7 +299,7 @@ describe("restoring", () => {
     const handle = giver.handOver();
     const error = await setup.failure(redlock.restore(handle, 5_000 as never));
     expect(error).toMatchObject({ name: "TypeError", message: expect.stringContaining("ttlMs") });
-    expect(setup.sent("look")).toEqual([]);
+    expect(setup.sent("restore")).toEqual([]);
     await setup.release(await setup.run(redlock.restore(handle)));
   });
 
@@ -334,7 +335,7 @@ describe("restoring", () => {
     const taker = await setup.run(redlock.restore(giver.handOver()));
     await setup.clock.advance(30_000);
     expect(taker.isHeld()).toBe(true);
-    expect(setup.values()).toEqual(["t1:first", "t1:first", "t1:first"]);
+    expect(setup.values()).toEqual(["t2:first", "t2:first", "t2:first"]);
     expect(await redlock.tryAcquire("a")).toBeNull();
     expect(await setup.release(taker)).toBe("released");
   });
@@ -403,7 +404,7 @@ it("a repeated step that only restores and releases does not free the next holde
   setup.node(0).fault = only("release", late(setup.clock, 3_000));
   expect(await setup.run(step())).toBe("unreachable");
   setup.node(0).fault = undefined;
-  expect(await setup.run(step())).toBe("released");
+  expect(await setup.failure(step())).toMatchObject({ code: "LEASE_LOST" });
   const next = await setup.run(setup.redlock().acquire("a"));
   await setup.clock.advance(3_000);
   expect(await setup.failure(step())).toMatchObject({ code: "LEASE_LOST" });

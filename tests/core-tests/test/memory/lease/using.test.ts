@@ -175,7 +175,7 @@ it("the caller's signal aborts lease.signal while the work of using runs, and th
   await setup.clock.advance(50);
   caller.abort(reason);
   await setup.clock.advance(50);
-  expect(seen.value).toBe("ended");
+  expect(seen.error).toMatchObject({ code: "ABORTED", value: "ended" });
   expect(setup.keys()).toEqual([]);
 });
 

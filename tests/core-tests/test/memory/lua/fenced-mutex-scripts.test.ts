@@ -31,7 +31,8 @@ const repair = (token: string) =>
   node.run(scripts.MUTEX_REPAIR, KEYS, "mine", 1_000, ...fence(token));
 const extend = (token: string, fenceTtlMs?: number) =>
   node.run(scripts.MUTEX_EXTEND, KEYS, "mine", 3_000, ...fence(token, fenceTtlMs));
-const read = (token: string) => node.run(scripts.MUTEX_READ, KEYS, "mine", 0, ...fence(token));
+const restore = (token: string) =>
+  node.run(scripts.MUTEX_RESTORE, KEYS, "mine", 0, ...fence(token), "former", "former");
 
 describe.each([
   ["a fenced acquisition", acquire],
@@ -155,14 +156,14 @@ it("an extension touches no fence if a key is missing or has another holder", ()
   node.expectNoChange(() => expect(extend("42")).toBe("held 500 other"));
 });
 
-it("a read confirms the caller's keys unless a fence shows that a later holder has been here", () => {
-  node.set("a", "mine", 1_000);
-  node.set("b", "mine", 1_000);
+it("a restore replaces the value unless a fence shows that a later holder has been here", () => {
+  node.set("a", "former", 1_000);
+  node.set("b", "former", 1_000);
   node.set("fence:b", "42");
   node.expectNoChange(() => {
-    expect(read("43")).toBe("held 1000 mine");
-    expect(read("42")).toBe("held 1000 mine");
-    expect(read("41")).toBe("");
-    expect(read("9")).toBe("");
+    expect(restore("41")).toBe(0);
+    expect(restore("9")).toBe(0);
   });
+  expect(restore("42")).toBe("held 1000 mine");
+  expect(node.dump()).toMatchObject({ ...HELD, "fence:b": { value: "42" } });
 });

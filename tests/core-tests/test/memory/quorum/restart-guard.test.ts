@@ -212,6 +212,7 @@ it("a holder extends, repairs, hands over and restores its lease while nodes abs
   await setup.run(lease.extend());
   const restored = await setup.run(redlock.restore(lease.handOver()));
   setup.node(2).fault = undefined;
+  await setup.clock.advance(1_000);
   await setup.release(restored);
 });
 

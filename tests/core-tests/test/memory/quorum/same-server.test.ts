@@ -217,6 +217,7 @@ it("restoring does not wait for a node that hangs", async () => {
   const restored = await setup.run(setup.redlock().restore(handle));
   expect(setup.clock.monotonicMs()).toBe(startMs);
   setup.node(1).fault = undefined;
+  await setup.clock.advance(1_000);
   await setup.release(restored);
 });
 

@@ -53,10 +53,10 @@ it("the error of an extension whose answer is read after the deadline does not b
   await expect(deployment.run(extension)).rejects.toThrow(/another client$/);
 });
 
-it("the error of a handle that is restored a second time says that it may have been released", async () => {
+it("the error of a handle that is restored a second time says that it may have been restored before", async () => {
   const deployment = new Deployment(1);
   const redlock = deployment.redlock();
   const handle = (await deployment.run(redlock.acquire("a"))).handOver();
   await deployment.run((await deployment.run(redlock.restore(handle))).release());
-  await expect(deployment.run(redlock.restore(handle))).rejects.toThrow("restored and released");
+  await expect(deployment.run(redlock.restore(handle))).rejects.toThrow("restored before");
 });

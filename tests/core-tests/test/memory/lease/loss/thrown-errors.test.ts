@@ -37,6 +37,12 @@ const settle = (call: Promise<unknown>): Promise<RedlockError | undefined> =>
 
 const closeSoon = (): void => void world.sleep(50).then(() => redlock.close());
 
+function abortSoon(): AbortSignal {
+  const controller = new AbortController();
+  world.sleep(50).then(() => controller.abort());
+  return controller.signal;
+}
+
 describe.each<[string, (options: UsingOptions<false>, work: Work) => Promise<unknown>]>([
   ["using", (options, work) => redlock.using("a", options, work)],
   ["tryUsing", (options, work) => redlock.tryUsing("a", options, work)],
@@ -97,13 +103,27 @@ describe.each<[string, (options: UsingOptions<false>, work: Work) => Promise<unk
     expect(await settle(call({ maxHoldMs: 30 }, () => world.sleep(100)))).toBeUndefined();
   });
 
-  it(`${name} resolves if the caller's signal has stopped the work, even if close follows`, async () => {
-    const shutdown = new AbortController();
-    world.sleep(50).then(() => {
-      shutdown.abort();
-      redlock.close();
-    });
-    expect(await settle(call({ signal: shutdown.signal }, stoppingWork))).toBeUndefined();
+  it(`${name} throws ABORTED with the value of work that the caller's signal has stopped, even if close follows`, async () => {
+    const signal = abortSoon();
+    signal.addEventListener("abort", () => queueMicrotask(() => redlock.close()));
+    const error = await settle(call({ signal }, stoppingWork));
+    expect([error?.code, error?.value]).toEqual(["ABORTED", "rows"]);
+    expect(error?.cause).toBe(signal.reason);
+  });
+
+  it(`${name} resolves after the caller's abort if the work never reads its signal`, async () => {
+    expect(await settle(call({ signal: abortSoon() }, () => world.sleep(100)))).toBeUndefined();
+  });
+
+  it(`${name} resolves after the caller's abort if onLost is "return"`, async () => {
+    const options = { signal: abortSoon(), onLost: "return" } as const;
+    expect(await settle(call(options, stoppingWork))).toBeUndefined();
+  });
+
+  it(`${name} passes on the error of work that the caller's signal has stopped`, async () => {
+    const signal = abortSoon();
+    const work: Work = (lease) => stoppingWork(lease).then(() => lease.signal.throwIfAborted());
+    expect(await settle(call({ signal }, work))).toBe(signal.reason);
   });
 
   it(`${name} resolves after a loss and after close if onLost is "return"`, async () => {
@@ -121,6 +141,37 @@ it("using resolves if close comes between the end of the work and the answer to 
     return signal.aborted;
   };
   expect(await world.run(redlock.using("a", work))).toBe(false);
+});
+
+it("using resolves if the caller aborts between the end of the work and the answer to the release", async () => {
+  world.roundTripsMs[0] = 100;
+  const caller = new AbortController();
+  const work: Work = async ({ signal }) => {
+    world.sleep(20).then(() => caller.abort());
+    return signal.aborted;
+  };
+  expect(await world.run(redlock.using("a", { signal: caller.signal }, work))).toBe(false);
+});
+
+it("using throws the loss if work that the caller has aborted also loses its lock", async () => {
+  const work: Work = ({ signal }) => untilAborted(signal).then(loseKeys);
+  const error = await settle(redlock.using("a", { signal: abortSoon() }, work));
+  expect(error).toMatchObject({ code: "LEASE_LOST" });
+});
+
+it("a nested call for a further resource throws ABORTED after its own signal, and its caller goes on", async () => {
+  const locks = reentrant(redlock);
+  const work: Work = ({ signal }) => untilAborted(signal).then(() => "rows");
+  const outer = locks.using("a", () =>
+    locks.using(["a", "b"], { signal: abortSoon() }, work).catch((error) => error),
+  );
+  expect(await world.run(outer)).toMatchObject({ code: "ABORTED", resources: ["b"] });
+});
+
+it("once does not store the value of work that the caller's signal has stopped", async () => {
+  const work: Work = ({ signal }) => untilAborted(signal).then(() => "rows");
+  const error = await settle(once(redlock, "a", { keepMs: 1_000, signal: abortSoon() }, work));
+  expect([error?.code, error?.value]).toEqual(["RESULT_NOT_STORED", "rows"]);
 });
 
 it("using throws the loss if work that maxHoldMs has told to stop outlasts its lease", async () => {

@@ -161,6 +161,62 @@ it("keys that have come back stay for minHoldMs", async () => {
   await setup.clock.advance(30_000);
 });
 
+it.each([1, 3])(
+  "on %i servers, minHoldMs also holds if the work stops at its signal",
+  async (count) => {
+    const setup = new CheckedSetup(count);
+    const work = ({ signal }: Lease) =>
+      new Promise((resolve) => signal.addEventListener("abort", resolve));
+    const call = setup.watch(setup.redlock().tryUsing("a", { minHoldMs: 60_000 }, work));
+    await setup.clock.advance(10);
+    for (const node of setup.nodes) node.fault = slowReply(setup.clock, 200);
+    await Promise.all([...setup.nodes.keys()].map((index) => setup.restart(index)));
+    await setup.clock.advance(2_000);
+    expect(call.error).toMatchObject({ code: "LEASE_LOST" });
+    expect(setup.values()).toEqual(Array(count).fill("t1"));
+    expect(setup.ttlMs).toBeGreaterThan(57_000);
+    expect(setup.listenerCount).toBe(0);
+    await setup.clock.advance(60_000);
+  },
+);
+
+it("minHoldMs does not bring back a deleted key if the work stops at its signal", async () => {
+  const setup = new CheckedSetup();
+  const work = ({ signal }: Lease) =>
+    new Promise((resolve) => signal.addEventListener("abort", resolve));
+  const call = setup.redlock().tryUsing("a", { minHoldMs: 60_000 }, work);
+  await setup.clock.advance(10);
+  setup.delete(0);
+  expect(await setup.failure(call)).toMatchObject({ code: "LEASE_LOST" });
+  expect(setup.values()).toEqual([null]);
+});
+
+it.each(["before", "during"])(
+  "a draining close waits for the release of a lease whose keys came back %s it",
+  async (when) => {
+    const setup = new CheckedSetup();
+    const redlock = setup.redlock();
+    const lease = await redlock.acquire("a", { ttlMs: 600_000 });
+    if (when === "before") await setup.restart();
+    const closing = setup.watch(redlock.close({ drain: true }));
+    if (when === "during") await setup.restart();
+    await setup.clock.advance(1_000);
+    expect([closing.state, setup.values()]).toEqual(["pending", [lease.token]]);
+    lease.release();
+    await setup.clock.settle();
+    expect([closing.state, setup.values()]).toEqual(["resolved", [null]]);
+  },
+);
+
+it("a draining close does not wait for a lost lease whose keys were deleted", async () => {
+  const setup = new CheckedSetup();
+  const redlock = setup.redlock();
+  const lease = await redlock.acquire("a");
+  setup.delete(0);
+  await expect(lease.extend()).rejects.toMatchObject({ code: "LEASE_LOST" });
+  await setup.run(redlock.close({ drain: true }), 1);
+});
+
 it("the release of a lost lease from acquire deletes its keys, whatever its minHoldMs", async () => {
   const setup = new CheckedSetup();
   const lease = await setup.redlock().acquire("a", { minHoldMs: 60_000 });
