@@ -101,7 +101,7 @@ it("the first Lambda function throws after a lost lock", async () => {
 });
 
 it.each([
-  ["runs out of time", loopUntilAborted, { name: "TimeoutError" }],
+  ["runs out of time", loopUntilAborted, { code: "ABORTED" }],
   ["loses its lock", loseLock, { code: "LEASE_LOST" }],
 ])("the Lambda recipe gives a message back to SQS if its work %s", async (_, work, error) => {
   using errors = vi.spyOn(console, "error").mockReturnValue();

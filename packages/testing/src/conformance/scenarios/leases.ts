@@ -67,6 +67,8 @@ export const leaseScenarios: readonly LockScenario[] = [
     const adopted = await taker.restore(JSON.parse(wire) as LeaseHandle);
     expectSame("whether the taker holds", adopted.isHeld(), true);
     expectSame("tryAcquire of a third", await stage.client().tryAcquire(resource), null);
+    const second = errorCode(stage.client().restore(JSON.parse(wire) as LeaseHandle));
+    expectSame("restoring the handle a second time", await second, "LEASE_LOST");
     await adopted.extend();
     expectSame("the taker's release", await adopted.release(), "released");
     const again = errorCode(taker.restore(JSON.parse(wire) as LeaseHandle));

@@ -1,7 +1,7 @@
 import { getEventListeners } from "node:events";
 import { expect, it } from "vitest";
 import { afterMicrotasks } from "../microtasks.ts";
-import { type Fault, late, lost, only, slowReply } from "../recording-node.ts";
+import { type Fault, first, late, lost, only, slowReply } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 const listeners = (signal: AbortSignal): number => getEventListeners(signal, "abort").length;
@@ -189,14 +189,15 @@ it("an abort at any moment before a restored lease is reported rejects with its 
     const acquired = heard(redlock, "acquired");
     const caller = new AbortController();
     // The second of three answers decides; the abort comes ever later after it.
-    setup.node(1).fault = only("restore", async (sent, execute) => {
+    const decide: Fault = async (sent, execute) => {
       const reply = await late(setup.clock, 10)(sent, execute);
       afterMicrotasks(count, () => {
         told.push(acquired.length > 0);
         caller.abort("stop");
       });
       return reply;
-    });
+    };
+    setup.node(1).fault = only("restore", first(1, decide));
     setup.node(2).fault = only("restore", lost);
     const seen = setup.watch(redlock.restore(handle, { signal: caller.signal }));
     await setup.clock.advance(10);

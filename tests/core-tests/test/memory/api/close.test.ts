@@ -2,7 +2,7 @@ import { type CloseOptions, type Lease, RedlockClosedError } from "@redlatch/cor
 import { describe, expect, it } from "vitest";
 import { createLock, KINDS } from "../deployment.ts";
 import { afterMicrotasks } from "../microtasks.ts";
-import { late, lost, only } from "../recording-node.ts";
+import { type Fault, first, late, lost, only } from "../recording-node.ts";
 import { suspecting } from "../suspicion.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 import type { Watched } from "../watched.ts";
@@ -84,14 +84,15 @@ it("close at any moment before a restored lease is reported rejects the restore"
     const redlock = setup.redlock();
     const acquired = heard(redlock, "acquired");
     // The second of three answers decides; the closing comes ever later after it.
-    setup.node(1).fault = only("restore", async (sent, execute) => {
+    const decide: Fault = async (sent, execute) => {
       const reply = await late(setup.clock, 10)(sent, execute);
       afterMicrotasks(count, () => {
         told.push(acquired.length > 0);
         setup.watch(redlock.close());
       });
       return reply;
-    });
+    };
+    setup.node(1).fault = only("restore", first(1, decide));
     setup.node(2).fault = only("restore", lost);
     const seen = setup.watch(redlock.restore(handle));
     await setup.clock.advance(10);
