@@ -170,7 +170,7 @@ it("a reply that reports another connection's write counts only if a replica has
   );
   await expect(new Semaphore(careful, "s", 2).tryAcquire()).rejects.toMatchObject(UNACKNOWLEDGED);
   await replica.resume();
-  await expect.poll(() => careful.restore(handle).then(({ token }) => token)).toBe(lease.token);
+  await expect.poll(() => careful.restore(handle).then((restored) => restored.isHeld())).toBe(true);
 });
 
 it("a vote names the replicas even if its timeout is shorter than the WAIT", async () => {

@@ -179,7 +179,7 @@ const loopUntilAborted: Work = async (signal) => {
 
 it("the cron route throws if a loop stops at signal.aborted because its time is up", async () => {
   const request = await startInstance(loopUntilAborted, withMaxDuration(8));
-  await expect(request("08:05:00")).rejects.toMatchObject({ name: "TimeoutError" });
+  await expect(request("08:05:00")).rejects.toMatchObject({ code: "ABORTED" });
   expect(await server.command("EXISTS", KEY)).toBe(0);
 });
 

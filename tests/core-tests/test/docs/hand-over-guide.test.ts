@@ -103,7 +103,7 @@ it("the guide's hand-over to a child process leaves no gap, and only one side ex
   // An attempt whose answers come late is undone, and repeated.
   const seen = all.slice(all.findLastIndex(({ what }) => what === "acquire"));
   const giver = seen[0]?.who;
-  const restored = seen.findIndex(({ what }) => what === "look");
+  const restored = seen.findIndex(({ what }) => what === "restore");
   const taker = seen[restored]?.who;
   expect(taker).not.toBe(giver);
   const [before, after] = [seen.slice(0, restored), seen.slice(restored + 1)];

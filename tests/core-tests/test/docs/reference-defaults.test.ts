@@ -54,6 +54,15 @@ const OBSERVED: Partial<Record<Option, () => string | Promise<string>>> = {
     return "true, except if you pass `ttlMs` to `acquire`, `tryAcquire` or `restore`";
   },
 
+  async maxHoldMs() {
+    const deployment = new Deployment(1);
+    const { clock } = deployment;
+    const lease = await deployment.run(deployment.redlock({ ttlMs: 600_000 }).acquire("a"));
+    const aborted = new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
+    await clock.runUntil(aborted, 7_200_000);
+    return format(Math.round(clock.monotonicMs()));
+  },
+
   async onLost() {
     const deployment = new Deployment(1);
     const call = deployment.redlock().using("a", () => {

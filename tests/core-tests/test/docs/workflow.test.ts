@@ -25,12 +25,14 @@ it("the recipe for workflow engines locks during its step, although the promise 
 
 it("each step of a workflow that holds a lock by owner can be repeated, also after the next run has begun", async () => {
   const deployment = new Deployment(3);
+  // Locks by owner need tokens of one length.
+  const redlock = deployment.redlock({ random: undefined });
   const createSteps = (owner: string) => {
     const options = { owner, ttlMs: 60_000 };
     return {
-      first: () => deployment.run(tryAcquireOrExtendByOwner(deployment.redlock(), "a", options)),
-      further: () => deployment.run(extendByOwner(deployment.redlock(), "a", options)),
-      last: () => deployment.run(releaseByOwner(deployment.redlock(), "a", options)),
+      first: () => deployment.run(tryAcquireOrExtendByOwner(redlock, "a", options)),
+      further: () => deployment.run(extendByOwner(redlock, "a", options)),
+      last: () => deployment.run(releaseByOwner(redlock, "a", options)),
     };
   };
   const [run, next] = [createSteps("run-1"), createSteps("run-2")];

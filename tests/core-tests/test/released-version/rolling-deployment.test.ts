@@ -48,12 +48,22 @@ describe.each(bothOrders(withNewest("added-locks")))("first %s, then %s", (first
     const [giver, taker] = startBoth({ fencing: true });
     const given = await giver.ask("acquire", "invoice");
     const handle = await giver.ask("handOver", "invoice");
-    expect(await taker.ask("restore", "invoice", handle)).toEqual(given);
+    const { fencingToken } = await taker.ask("restore", "invoice", handle);
+    expect(fencingToken).toBe(given.fencingToken);
     expect(await giver.ask("isHeld", "invoice")).toBe(false);
     await taker.ask("extend", "invoice");
     await giver.ask("release", "invoice");
     expect(await giver.ask("tryAcquire", "invoice")).toBeNull();
     expect(await taker.ask("release", "invoice")).toBe("released");
+  });
+
+  it("neither version restores a handle that the current one has restored", async () => {
+    const both = startBoth();
+    await both[0].ask("acquire", "invoice");
+    const handle = await both[0].ask("handOver", "invoice");
+    await start("current").ask("restore", "invoice", handle);
+    for (const late of both)
+      await expect(late.ask("restore", "invoice", handle)).rejects.toThrow(/lost/);
   });
 
   it("fencing tokens grow from one lease to the next, even if the clocks differ", async () => {

@@ -81,7 +81,8 @@ describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (
     await giver.ask("acquire", "permit", "permit");
     for (const kind of ["permit", "write"] as const) {
       const given = await giver.ask("acquire", kind, kind);
-      expect(await taker.ask("restore", kind, await giver.ask("handOver", kind))).toEqual(given);
+      const restored = await taker.ask("restore", kind, await giver.ask("handOver", kind));
+      expect(restored.fencingToken).toBe(given.fencingToken);
       expect(await taker.ask("release", kind)).toBe("released");
       const next = await taker.ask("acquire", kind, kind);
       expect(next.fencingToken).toBeGreaterThan(given.fencingToken!);

@@ -33,4 +33,15 @@ describe.each(["redis-server", "redis-6", "redis-8", "valkey"] as const)("%s", (
       expect(await releaseByOwner(redlock, "a", ann)).toBe("released");
     },
   );
+
+  it("a server that is out of memory restores a handle, and only once", async () => {
+    const { servers } = await bed.startMore(1, { program: requireProgram(name) });
+    const redlock = bed.redlock(await bed.connectedNodes(servers), { nodeTimeoutMs: 10_000 });
+    const handle = (await redlock.acquire(["a", "b"], { fencing: true })).handOver();
+    await servers[0]!.command("CONFIG", "SET", "maxmemory", "1");
+
+    const lease = await redlock.restore(handle);
+    await expect(redlock.restore(handle)).rejects.toMatchObject({ code: "LEASE_LOST" });
+    expect(await lease.release()).toBe("released");
+  });
 });

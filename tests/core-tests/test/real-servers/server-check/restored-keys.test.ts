@@ -209,6 +209,36 @@ describe.concurrent("the life of keys that come back", () => {
     await expectReleaseAfterLoss(context, server, work);
   });
 
+  it("running work goes before a waiter when the key of an earlier holder expires after a restart", async (context) => {
+    const server = await startServer(context);
+    await using link = await tcpProxy(server);
+    const work = await hold(context, connect(context, link));
+    await link.refuse();
+    await server.restart();
+    await server.command("SET", "lock:a", "earlier", "PX", `${LONG_TTL_MS}`);
+    const rival = connect(context, server, { retryDelayMs: 5 });
+    const waiting = rival.using("a", { waitMs: 60_000 }, () => performance.now());
+    await link.listen();
+    await context.expect.poll(() => rival.inspect("a"), PROMPTLY).toMatchObject({ waiters: 2 });
+    await server.command("PEXPIRE", "lock:a", "1");
+    await expectKeyBack(context, server, work.held);
+    const endMs = performance.now();
+    await work.finish();
+    context.expect(await waiting).toBeGreaterThan(endMs);
+  });
+
+  it("minHoldMs keeps the lock taken if a restart stops the work at its signal", async (context) => {
+    const server = await startServer(context);
+    const work = await hold(context, connect(context, server), "a", { minHoldMs: 120_000 });
+    const stopped = new Promise((resolve) =>
+      work.held.signal.addEventListener("abort", () => resolve(work.finish())),
+    );
+    await server.restart();
+    context.expect(await stopped).toMatchObject(LOST);
+    const ttlMs = await server.command("PTTL", "lock:a");
+    context.expect(ttlMs).toSatisfy((ms: number) => ms > 60_000 && ms <= 120_000);
+  });
+
   const DELETIONS: Record<string, (server: RealServer, context: TestContext) => Promise<unknown>> =
     {
       DEL: (server) => server.command("DEL", "lock:a"),
