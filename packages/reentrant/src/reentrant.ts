@@ -20,11 +20,11 @@ import {
   assertAllHeld,
   countSignalReads,
   findError,
-  isAbortedByOuter,
   noteThrown,
   passOnSignalReads,
   peekRemainingMs,
   peekSignal,
+  unwrapAbort,
 } from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
 import { anySignal, throwIfAborted } from "./signals.ts";
@@ -136,7 +136,7 @@ class Reentrant {
       return result;
     } catch (error) {
       noteThrown(error, leases);
-      throw error;
+      throw unwrapAbort(error, leases);
     } finally {
       for (const hold of held.values()) hold.giveBack();
     }
@@ -145,24 +145,15 @@ class Reentrant {
   /** Runs the call under a new lease for the resources that the caller does not hold. */
   async #acquire(call: Call, options: UsingOptions): Promise<TryUsingResult<unknown>> {
     const { redlock, held, others, isTry } = call;
-    const outer = getLeases(held);
-    let inner: Lease | undefined;
     const run: Work<unknown> = async (lease) => {
-      inner = lease;
       try {
         return await this.#run(call, lease);
       } finally {
-        passOnSignalReads(lease, outer);
+        passOnSignalReads(lease, getLeases(held));
       }
     };
-    try {
-      if (isTry) return await redlock.tryUsing(others, options, run);
-      return { ran: true, value: await redlock.using(others, options, run) };
-    } catch (error) {
-      // `#nest` throws the error of the caller's lease instead, which says why the signal has aborted.
-      if (inner && isAbortedByOuter(error, inner, outer)) return { ran: true, value: error.value };
-      throw error;
-    }
+    if (isTry) return redlock.tryUsing(others, options, run);
+    return { ran: true, value: await redlock.using(others, options, run) };
   }
 
   /** Runs the work in a scope of its own, and waits for the nested calls that it has begun. */

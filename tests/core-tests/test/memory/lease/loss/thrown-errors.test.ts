@@ -168,6 +168,18 @@ it("a nested call for a further resource throws ABORTED after its own signal, an
   expect(await world.run(outer)).toMatchObject({ code: "ABORTED", resources: ["b"] });
 });
 
+it.each([
+  ["LEASE_LOST", () => world.servers[0]!.execute(["DEL", "lock:a"])],
+  ["CLOSED", () => redlock.close()],
+  ["HOLD_LIMIT", () => {}],
+])("using throws %s if that has stopped a nested call through its signal", async (code, stop) => {
+  world.sleep(50).then(() => void stop());
+  const inner: Work = ({ signal }) => untilAborted(signal).then(() => "rows");
+  const outer: Work = ({ signal }) => redlock.using("b", { signal }, inner);
+  const error = await settle(redlock.using("a", { maxHoldMs: 5_000 }, outer));
+  expect(error).toMatchObject({ code, resources: ["a"], value: "rows" });
+});
+
 it("once does not store the value of work that the caller's signal has stopped", async () => {
   const work: Work = ({ signal }) => untilAborted(signal).then(() => "rows");
   const error = await settle(once(redlock, "a", { keepMs: 1_000, signal: abortSoon() }, work));
