@@ -22,6 +22,7 @@ export {
   STILL_CONNECTING,
 } from "./errors.ts";
 export { colocate, computeHashSlot } from "./hash-slot.ts";
+export { maskSecret } from "./mask-secret.ts";
 export { PREFIX_ADVICE, refuseMisplacedOptions } from "./misplaced-options.ts";
 export { type Replication, resolveReplication, sharedName } from "./replicas/replication.ts";
 export { attach, perProcess } from "./runtime/attach.ts";

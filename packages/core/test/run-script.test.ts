@@ -46,7 +46,7 @@ it("the usual vote is shared by the nodes of one name, but is not kept for ever 
 it("the copy of an error that hides a secret command keeps the mark of Redlatch's own error", async () => {
   const error = markOwnError(new Error("it has left database 0"), "client refused");
   const node = { name: "node", send: () => Promise.reject(error) };
-  const command = { script: { lua: "", sha: "" }, keys: ["a"], args: [], isSecret: true };
+  const command = { script: { lua: "", sha: "" }, keys: ["a"], args: ["value"], secret: "value" };
   const vote = await new Promise<Vote>((resolve) =>
     requestVote(node, command, new CommandOptions("a"), resolve),
   );

@@ -1,6 +1,7 @@
 import {
   attach,
   colocate,
+  maskSecret,
   refuseMisplacedOptions,
   resolveReplication,
   sharedName,
@@ -98,7 +99,7 @@ export function ioredisNode(client: IoredisClient, options: IoredisNodeOptions =
     get notReady() {
       return supervisor.notReady;
     },
-    send: (command, options) => supervisor.send(command, options, name),
+    send: (command, options) => supervisor.send(maskSecret(command, options), options, name),
     keyPrefix: userClient.options.keyPrefix,
     subscribe: (channel, listener) => supervisor.subscribe(channel, listener),
     watchServer: supervisor.watchServer,

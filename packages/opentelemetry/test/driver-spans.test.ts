@@ -4,11 +4,14 @@ import {
   IORedisInstrumentation,
   type IORedisInstrumentationConfig,
 } from "@opentelemetry/instrumentation-ioredis";
-import { Redlock } from "@redlatch/core";
+import { RedisInstrumentation } from "@opentelemetry/instrumentation-redis";
+import { once, type RedisNode, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
+import { nodeRedisNode } from "@redlatch/redis";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import type * as ioredis from "ioredis";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import type * as nodeRedis from "redis";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { instrument } from "../src/index.ts";
 import { Telemetry } from "./telemetry.ts";
 
@@ -16,15 +19,18 @@ const require = createRequire(import.meta.url);
 const telemetry = new Telemetry();
 let pool: ServerPool;
 let instrumentation: IORedisInstrumentation;
+let nodeRedisInstrumentation: RedisInstrumentation;
 
 beforeAll(async () => {
   telemetry.start();
   pool = await startServers(1);
-  // It changes modules when they are required.
+  // They change modules when these are required.
   instrumentation = new IORedisInstrumentation();
+  nodeRedisInstrumentation = new RedisInstrumentation();
 });
 afterAll(async () => {
   instrumentation.disable();
+  nodeRedisInstrumentation.disable();
   await telemetry.stop();
   await pool?.stop();
 });
@@ -59,4 +65,43 @@ it("the spans of ioredis contain tokens by default, and none if only the command
   const safe = await traceLock("b", { dbStatementSerializer: (command) => command });
   expect(safe.statements.length).toBeGreaterThan(0);
   for (const statement of safe.statements) expect(statement).toMatch(/^eval(sha)?$/i);
+});
+
+async function connectIoredis(url: string): Promise<RedisNode> {
+  instrumentation.setConfig({});
+  const { Redis }: typeof ioredis = require("ioredis");
+  const redis = new Redis(url);
+  onTestFinished(() => redis.disconnect());
+  return ioredisNode(redis);
+}
+
+async function connectNodeRedis(url: string): Promise<RedisNode> {
+  const { createClient }: typeof nodeRedis = require("redis");
+  const client = await createClient({ url }).connect();
+  onTestFinished(() => client.destroy());
+  return nodeRedisNode(client);
+}
+
+it.each([
+  ["ioredis", connectIoredis],
+  ["node-redis", connectNodeRedis],
+])("the spans of %s contain a placeholder instead of the value of once", async (key, connect) => {
+  const server = pool.servers[0]!;
+  await server.command("SCRIPT", "FLUSH");
+  const redlock = new Redlock([await connect(server.url)], { nodeTimeoutMs: 5_000 });
+  const value = "s3cret é🔒";
+  await trace.getTracer("test").startActiveSpan("call", async (span) => {
+    await once(redlock, key, { keepMs: 60_000 }, () => value);
+    expect(await once(redlock, key, { keepMs: 60_000 }, () => "")).toEqual({ value, ran: false });
+    span.end();
+  });
+  await redlock.close();
+
+  const spans = telemetry.spans();
+  const stores = spans
+    .map(({ attributes }) => String(attributes["db.query.text"]))
+    .filter((statement) => statement.includes(`once:${key} `) && statement.includes(" record ? "));
+  expect(stores.map((store) => store.split(" ")[0]!.toUpperCase())).toEqual(["EVALSHA", "EVAL"]);
+  const exported = spans.map(({ attributes, events, status }) => [attributes, events, status]);
+  expect(JSON.stringify(exported)).not.toContain("s3cret");
 });

@@ -29,6 +29,13 @@ export interface SendOptions {
    * @internal
    */
   readonly serverCheck?: ServerCheck | undefined;
+  /**
+   * Present if an argument of the command contains the user's data: that argument. The adapters for ioredis and
+   * node-redis hide it from tracers.
+   *
+   * @internal
+   */
+  readonly secret?: string | undefined;
 }
 
 /** When a node abstains from a new lock. The adapter passes that on as the options of `lua/include/server-check.lua`. */

@@ -68,7 +68,7 @@ export class Lines {
     const keys = [...command.keys];
     for (const line of lines) keys.push(lineKey(node, line));
     return shortLived({
-      isSecret: command.isSecret,
+      secret: command.secret,
       script: command.script,
       keys,
       args: [...command.args, ...visitOptions(node, visit)],

@@ -22,6 +22,8 @@ interface Holder {
 /** A record, and the options with which `lua/once/store.lua` stores it. */
 export interface Write {
   readonly record: ResultRecord;
+  /** The record as a node stores it. It is one of the options. */
+  readonly text: string;
   readonly options: readonly string[];
 }
 
@@ -46,13 +48,14 @@ export function planStore(
   const leavesTombstone = olderGoneMs > ownGoneMs;
   const readsTombstone = firstToken !== undefined;
   if (!leavesTombstone && !readsTombstone) return { plain };
-  const options = [...createWrite(record, nowMs).options, "firstToken", `${firstToken ?? token}`];
-  return { plain, withTombstone: { record, options } };
+  const own = createWrite(record, nowMs);
+  const options = [...own.options, "firstToken", `${firstToken ?? token}`];
+  return { plain, withTombstone: { ...own, options } };
 }
 
 function createWrite(record: ResultRecord, nowMs: number): Write {
   const { token, payload, untilMs, goneMs } = record;
   const text = `${token} ${Math.floor(goneMs - untilMs)} ${payload}`;
   const ttlMs = Math.ceil(goneMs - nowMs);
-  return { record, options: ["token", `${token}`, "record", text, "recordTtl", `${ttlMs}`] };
+  return { record, text, options: ["token", `${token}`, "record", text, "recordTtl", `${ttlMs}`] };
 }
