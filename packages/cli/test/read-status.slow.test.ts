@@ -1,4 +1,4 @@
-import { defineNode, type RedisNode, Redlock } from "@redlatch/core";
+import { defineNode, once, type RedisNode, Redlock } from "@redlatch/core";
 import { memoryNode } from "@redlatch/testing";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Connection } from "../src/connection/connect.ts";
@@ -28,6 +28,13 @@ it("the time since when a lock is held is known even if this process was paused 
   const connection = connectTo(node);
   await connection.redlock.acquire("job", { fencing: true, ttlMs: 60_000 });
   expect((await readStatus(connection, "job")).since).toBeInstanceOf(Date);
+});
+
+it("the time since when the work of once runs is known on a single server", async () => {
+  const connection = connectTo(memoryNode());
+  await once(connection.redlock, "job", { keepMs: 100 }, async () => {
+    expect((await readStatus(connection, "once:job")).since).toBeInstanceOf(Date);
+  });
 });
 
 it("a lock is not called a semaphore if the servers fail after their first answer", async () => {

@@ -5,7 +5,7 @@ import {
   ReadWriteLock,
   type RedisNode,
 } from "@redlatch/core";
-import { FENCE_PREFIX, parsePermitName, siblingKey } from "@redlatch/core/internal";
+import { FENCE_PREFIX, ONCE_PREFIX, parsePermitName, siblingKey } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
 import { countPermitWaiters } from "./count-permit-waiters.ts";
@@ -73,9 +73,8 @@ export async function readHolders(
   if (inspection.verdict !== "held") return inspection;
   if (inspection.holder?.token === READERS_TOKEN)
     return new ReadWriteLock(connection.redlock, resource).inspect();
-  const lockKey = connection.settings.keyPrefix + resource;
   const tokens = await Promise.all(
-    inspection.nodes.map((node, index) => readToken(connection, lockKey, node, index, askedMs)),
+    inspection.nodes.map((node, index) => readToken(connection, resource, node, index, askedMs)),
   );
   const token = Math.max(...tokens.filter((each) => typeof each === "number"));
   // A fencing token is the time of its creation in microseconds.
@@ -90,19 +89,21 @@ export async function readHolders(
  * @param askedMs - When the server was asked for the lock.
  */
 async function readToken(
-  { nodes }: Connection,
-  lockKey: string,
+  { nodes, settings }: Connection,
+  resource: string,
   lock: NodeInspection,
   index: number,
   askedMs: number,
 ): Promise<number | "none" | "unknown"> {
   if (lock.state !== "held") return "unknown";
   const node = nodes[index] as RedisNode;
-  const key = siblingKey(node, FENCE_PREFIX, lockKey);
+  const key = siblingKey(node, FENCE_PREFIX, settings.keyPrefix + resource);
   const ask = (command: "GET" | "PTTL") => askNode(node, [command, key], key, TIME_LIMIT_MS);
   try {
     const [token, leftMs] = await Promise.all([ask("GET"), ask("PTTL")]);
     if (Number(leftMs) === NO_KEY) return "none";
+    // Each holder of `once` stores its token, and may give it a short TTL.
+    if (resource.startsWith(ONCE_PREFIX)) return Number(token);
     // An earlier holder's token expires earlier. But so does this holder's, if `minHoldMs` has prolonged only the lock.
     const passedMs = performance.now() - askedMs;
     const { remainingMs = Infinity } = lock;

@@ -5,6 +5,9 @@ import { listBorders } from "./text-borders.ts";
 
 export const DEFAULT_KEY_PREFIX = "lock:";
 
+/** What the resource of `once` begins with. Its key follows. */
+export const ONCE_PREFIX = "once:";
+
 /* These come before the key of a lock, and name its siblings. */
 
 /** The last fencing token. */

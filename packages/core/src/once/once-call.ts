@@ -34,7 +34,8 @@ export function openCall(
     state.usingSettings,
   );
   const shared = new SharedRounds(engine, `${method} ${key}`);
-  const lock = new ResultLock(engine, settings, key, shared);
+  const wantsFencing = options.fencing ?? state.usingSettings.fencing;
+  const lock = new ResultLock(engine, settings, key, shared, { wantsFencing });
   return { engine, settings, lock, shared };
 }
 

@@ -35,14 +35,15 @@ export function buildWithFences(
   script: Script,
   keys: readonly string[],
   node: RedisNode,
-  { value, fence }: Contents,
+  { value, fence, fenceTtlMs }: Contents,
   ms: number,
 ): ScriptCommand {
   if (fence === undefined) return { script, keys, args: [value, String(ms)] };
+  const fenceTtl = String(fenceTtlMs ?? ms + FENCE_OUTLIVES_MS);
   return {
     script,
     keys: [...keys, ...keys.map((key) => siblingKey(node, FENCE_PREFIX, key))],
-    args: [value, String(ms), "fence", String(fence), "fenceTtl", String(ms + FENCE_OUTLIVES_MS)],
+    args: [value, String(ms), "fence", String(fence), "fenceTtl", fenceTtl],
   };
 }
 

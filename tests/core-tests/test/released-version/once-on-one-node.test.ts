@@ -1,6 +1,6 @@
 import { pathToFileURL } from "node:url";
 import * as current from "@redlatch/core";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { useBuilds } from "./build.ts";
 import { bothOrders, type Version, withNewest } from "./releases.ts";
@@ -9,7 +9,8 @@ const builds = useBuilds();
 
 /** Where version 4 of the format keeps the tombstone of the key "a", once a result has replaced it. */
 const TOMBSTONE_KEY = "result-00gd0:tombstone-044xi:lock:once:a";
-const DAY_MS = 86_400_000;
+const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
 
 async function start(deployment: Deployment, version: Version) {
   const core: typeof current =
@@ -69,3 +70,23 @@ it.each(bothOrders(withNewest("moved-tombstones")))(
     expect(await server.send(["KEYS", "result-*"])).toEqual([]);
   },
 );
+
+describe.each(bothOrders(withNewest("moved-tombstones")))("first %s, then %s", (first, second) => {
+  it.each([
+    [HOUR_MS, 2 * HOUR_MS, "first"],
+    [2 * HOUR_MS, HOUR_MS, "second"],
+  ])(
+    `on one node, runners of ${first} and ${second} that lose their leases and return after %i and %i ms agree on one value`,
+    async (firstMs, secondMs, value) => {
+      const deployment = new Deployment(1);
+      const [one, two] = [await start(deployment, first), await start(deployment, second)];
+      const older = one.once(DAY_MS, () => deployment.sleep(firstMs).then(() => "first"));
+      await deployment.clock.advance(200);
+      const newer = two.once(DAY_MS, () => deployment.sleep(secondMs).then(() => "second"));
+      const outcomes = await deployment.clock.runUntil(Promise.allSettled([older, newer]), DAY_MS);
+      const stored = outcomes.filter((outcome) => outcome.status === "fulfilled");
+      expect(stored.map((outcome) => outcome.value)).toEqual([{ value, ran: true }]);
+      expect(await deployment.run(one.once(100, () => "new"))).toEqual({ value, ran: false });
+    },
+  );
+});

@@ -1,4 +1,4 @@
-import { type Command, isRedlockError, type Redlock } from "@redlatch/core";
+import { type Command, isRedlockError, type Redlock, type RedlockOptions } from "@redlatch/core";
 import { memoryNode, virtualClock } from "@redlatch/testing";
 import { Chance } from "@redlatch/testing/simulator";
 import {
@@ -12,7 +12,10 @@ import {
 
 const OPTIONS = { ttlMs: 1_000, nodeTimeoutMs: 100, onNodeListMismatch: "ignore" } as const;
 const HOUR_MS = 3_600_000;
+const DAY_MS = 24 * HOUR_MS;
 const EPISODES = 3;
+/** Several times as long as a fence lasts. */
+const LONG_PAUSE_MS = 1_200_000;
 
 /** How long faults and new calls occur in an episode, and when the last of their effects is over. */
 const FAULTY_MS = 4_000;
@@ -21,7 +24,8 @@ const CALM_FROM_MS = 7_000;
 /**
  * Lets processes call `once` and `forget` for one key on a single node, where each record has its own lifetime. In each
  * episode the node stalls during slow work, and commands are lost, late and repeated. Other calls come during and after
- * the stall. Their records may have expired by the time at which the slow work returns.
+ * the stall. Their records may have expired by the time at which the slow work returns. In a last episode, work outlasts
+ * its lease and the fences.
  */
 export async function simulateOnOneNode(
   { Redlock, once, forget }: Build,
@@ -59,10 +63,11 @@ export async function simulateOnOneNode(
     return deliver(command).finally(() => sleep(chance.between(1, 5)));
   }
 
-  function startProcess(): Redlock {
+  function startProcess(options: RedlockOptions = {}): Redlock {
     const waitMs = chance.pick([0, 400]);
     const redlock = new Redlock([{ name: server.name, send }], {
       ...OPTIONS,
+      ...options,
       waitMs,
       clock,
       random,
@@ -77,14 +82,14 @@ export async function simulateOnOneNode(
     return call;
   }
 
-  async function callOnce(workMs: number, keepMs: number): Promise<void> {
+  async function callOnce(workMs: number, keepMs: number, options?: RedlockOptions): Promise<void> {
     const call = begin();
     const work = async (): Promise<number> => {
       const startMs = clock.now;
       await sleep(workMs);
       return runs.push({ startMs, endMs: clock.now, keepMs }) - 1;
     };
-    call.value = (await once(startProcess(), "a", { keepMs }, work)).value;
+    call.value = (await once(startProcess(options), "a", { keepMs }, work)).value;
     call.endMs = clock.now;
   }
 
@@ -133,7 +138,22 @@ export async function simulateOnOneNode(
     await sleep(chance.between(100, 10_000));
   }
 
+  async function runPausedWork(): Promise<void> {
+    await sleep(chance.between(0, LONG_PAUSE_MS / 2));
+    if (chance.odds(0.1)) await callForget();
+    const options = { autoExtend: false, fencing: chance.odds(0.1) };
+    await callOnce(chance.between(0, LONG_PAUSE_MS), chance.pick([500, HOUR_MS]), options);
+  }
+
+  /** Begins when the tombstones of the other episodes have expired, because they prolong the fence. */
+  async function runLastEpisode(): Promise<void> {
+    await sleep(2 * DAY_MS);
+    await Promise.allSettled(Array.from({ length: chance.whole(2, 4) }, runPausedWork));
+    await callOnce(1, 10);
+  }
+
   for (let episode = 0; episode < EPISODES; episode++) await clock.runUntil(runEpisode(), 60_000);
+  await clock.runUntil(runLastEpisode(), 3 * DAY_MS);
   violations.push(...checkResults(calls, runs));
   return { acquisitions: runs.length, calls, events, faults, violations };
 }

@@ -9,6 +9,8 @@
 -- client's clock was far ahead before or is far behind now. The token of a repeated command is not stored again,
 -- because the node cannot distinguish it from an equal one of another client.
 --
+-- If a script sets `keepsFenceTtl` in the options, the TTL of a fence does not become shorter. That costs a command.
+--
 -- Returns the results of `setKeys`. If the keys are ours but the proposal was not stored, returns `fence <number>` in
 -- place of 1 and `again <number>` in place of `again`: the client has to store a token above that number.
 local function acquireKeys(keys, fences, value, ttl, options, ahead)
@@ -29,7 +31,11 @@ local function acquireKeys(keys, fences, value, ttl, options, ahead)
     return string.format(reply == 1 and 'fence %.0f' or 'again %.0f', toExceed)
   end
   for _, key in ipairs(fences) do
-    redis.call('SET', key, options.fence, 'PX', options.fenceTtl)
+    if options.keepsFenceTtl and largest > 0 then
+      setFenceKeepingTtl(key, options.fence, options.fenceTtl)
+    else
+      redis.call('SET', key, options.fence, 'PX', options.fenceTtl)
+    end
   end
   return reply
 end

@@ -14,12 +14,18 @@ local function readLargestFence(fences)
   return largest
 end
 
--- Raises the fences to the token. Their TTL may become shorter only together with a larger token, which needs no longer
--- one.
+-- Stores a token in a fence, and keeps its TTL if that is longer. `once` asks for a short TTL, but an earlier holder
+-- or record may rely on a long one.
+local function setFenceKeepingTtl(key, token, ttl)
+  local longerMs = math.max(tonumber(ttl), redis.call('PTTL', key))
+  redis.call('SET', key, token, 'PX', string.format('%.0f', longerMs))
+end
+
+-- Raises the fences to the token, and their TTL to `ttl`.
 local function raiseFences(fences, token, ttl)
   for _, key in ipairs(fences) do
     if tonumber(redis.call('GET', key) or 0) < tonumber(token) then
-      redis.call('SET', key, token, 'PX', ttl)
+      setFenceKeepingTtl(key, token, ttl)
     elseif redis.call('PTTL', key) < tonumber(ttl) then
       redis.call('PEXPIRE', key, ttl)
     end

@@ -12,6 +12,7 @@
 local lock, fence, recordKey, marker = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local value, ttl = ARGV[1], ARGV[2]
 local options = readOptions(ARGV)
+options.keepsFenceTtl = true
 
 local function readAndTakeLock(ahead)
   local record = readRecord(recordKey)

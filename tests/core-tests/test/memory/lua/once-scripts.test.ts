@@ -1,5 +1,14 @@
 import { beforeEach, describe, expect, it } from "vitest";
-import { FENCE_TTL_MS, fence, NO_TIME, PUBLISH, proposal, ScriptNode, scripts } from "./setup.ts";
+import {
+  FENCE_TTL_MS,
+  fence,
+  NO_TIME,
+  PUBLISH,
+  proposal,
+  ScriptNode,
+  START_MS,
+  scripts,
+} from "./setup.ts";
 
 let node: ScriptNode;
 beforeEach(() => {
@@ -205,4 +214,59 @@ it("a tombstone does not count while there is a record", () => {
     record: STORED,
     tombstone: { value: "40 0 ", remainingMs: 9_000 },
   });
+});
+
+it.each([
+  ["an acquisition", () => acquire("always")],
+  ["an extension", () => extend(1_000)],
+  [
+    "a repair",
+    () => node.run(scripts.MUTEX_REPAIR, ["lock", "fence"], "mine", 1_000, ...fence("42")),
+  ],
+])("%s of once raises the TTL of a fence, but never shortens it", (_, run) => {
+  node.set("lock", "mine", 1_000);
+  for (const ttlMs of [500, FENCE_TTL_MS + 500]) {
+    node.set("fence", "41", ttlMs);
+    run();
+    expect(node.dump()["fence"]).toEqual({
+      value: "42",
+      remainingMs: Math.max(ttlMs, FENCE_TTL_MS),
+    });
+  }
+});
+
+const storeOnOneNode = () =>
+  node.run(scripts.ONCE_STORE, KEYS, ...STORE_ARGS, "fenceTail", 300_000);
+
+it.each([
+  [1_000, 305_000],
+  [400_000, 400_000],
+])("a store with fenceTail gives a fence of %i ms a TTL of %i ms", (ttlMs, remainingMs) => {
+  node.set("fence", "42", ttlMs);
+  expect(storeOnOneNode()).toBe("stored");
+  expect(node.dump()).toEqual({ fence: { value: "42", remainingMs }, record: STORED });
+});
+
+it("a store with fenceTail needs neither its lock nor its fence while a later fence cannot have expired", () => {
+  node.advance(240_000 - START_MS);
+  expect(storeOnOneNode()).toBe("stored");
+  expect(node.dump()).toEqual({ fence: { value: "42", remainingMs: 305_000 }, record: STORED });
+});
+
+it("a store with fenceTail is refused if a later fence may have expired", () => {
+  node.advance(240_000);
+  node.expectNoChange(() => expect(storeOnOneNode()).toBe(0));
+  node.set("fence", "41", 500);
+  node.expectNoChange(() => expect(storeOnOneNode()).toBe(0));
+  node.forbid("TIME");
+  node.expectNoChange(() => expect(storeOnOneNode).toThrow(NO_TIME));
+});
+
+it.each([
+  ["lock", "mine"],
+  ["fence", "42"],
+])("a store with fenceTail is accepted at any age if its %s is still there", (key, value) => {
+  node.advance(3_600_000);
+  node.set(key, value, 500);
+  expect(storeOnOneNode()).toBe("stored");
 });

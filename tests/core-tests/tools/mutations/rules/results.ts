@@ -39,6 +39,15 @@ export const RESULTS: readonly Mutation[] = [
     replacement: "",
   },
   {
+    // A single node refuses an old token if the fence of a later holder may have expired.
+    name: "a result that has outlasted the fences",
+    world: "once",
+    violates: ["result"],
+    where: "lua/once/store.lua",
+    anchor: "ours == 0 and fence < token",
+    replacement: "false",
+  },
+  {
     // A runner that stores again does not replace what a later holder has stored.
     name: "yielding to a later result",
     world: "once",
