@@ -11,7 +11,7 @@ import { nodeRedisNode } from "@redlatch/redis";
 import { type ServerPool, startServers } from "@redlatch/test-servers";
 import type * as ioredis from "ioredis";
 import type * as nodeRedis from "redis";
-import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { instrument } from "../src/index.ts";
 import { Telemetry } from "./telemetry.ts";
 
@@ -22,6 +22,8 @@ let instrumentation: IORedisInstrumentation;
 let nodeRedisInstrumentation: RedisInstrumentation;
 
 beforeAll(async () => {
+  // This call gives the file its own worker. In a shared one, node-redis may be loaded before its instrumentation.
+  vi.resetModules();
   telemetry.start();
   pool = await startServers(1);
   // They change modules when these are required.
