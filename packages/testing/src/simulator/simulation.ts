@@ -45,7 +45,7 @@ export class Simulation implements Victims, Surroundings {
   readonly #clients: Clients;
   readonly #finalChecks: FinalChecks;
   readonly #deliveries: Chance;
-  /** How likely a used handle is delivered again. With most seeds never. */
+  /** How likely a handle is delivered twice, and a used one again. With half of the seeds never. */
   readonly #redelivery: number;
   #stopping = false;
   /** The number of processes that will start, and of handles on their way. */
@@ -72,7 +72,7 @@ export class Simulation implements Victims, Surroundings {
     this.networkFaults = networkFaults;
     this.#clients = clients;
     this.#deliveries = new Chance(parts.seed, "deliveries");
-    this.#redelivery = this.#deliveries.pick([0, 0, 0, 0.5]);
+    this.#redelivery = this.#deliveries.pick([0, 0.5]);
     this.#finalChecks = new FinalChecks({ world, checker, nodes, clients, wiring, traits });
     for (let index = 0; index < traits.nodes; index++) nodes.push(this.#createNode(index));
   }
@@ -131,8 +131,22 @@ export class Simulation implements Victims, Surroundings {
 
   send(handle: LeaseHandle, from: SimulatedClient): void {
     const { chance } = from;
-    const place = chance.below(this.#parts.traits.clients);
-    const delayMs = chance.uniform() ** 2 * from.settings.ttlMs;
+    const { clients, link, settings } = this.#parts.traits;
+    const place = chance.below(clients);
+    const delayMs = chance.uniform() ** 2 * settings.ttlMs;
+    this.#deliver(handle, place, delayMs);
+    if (!this.deliversAgain()) return;
+    // The copy arrives at the same moment, while the commands of the first call are on their way, or during its lease.
+    const laterMs = this.#deliveries.pick([0, link.typicalDelayMs * 2, settings.ttlMs]);
+    const copyDelayMs = delayMs + this.#deliveries.uniform() * laterMs;
+    this.#deliver(handle, this.#deliveries.below(clients), copyDelayMs);
+  }
+
+  deliversAgain(): boolean {
+    return this.#deliveries.odds(this.#redelivery);
+  }
+
+  #deliver(handle: LeaseHandle, place: number, delayMs: number): void {
     this.#coming++;
     this.world.at(this.world.nowMs + delayMs, () => {
       this.#coming--;
@@ -141,10 +155,6 @@ export class Simulation implements Victims, Surroundings {
         if (!to.isClosed) this.#clients.occupy(to, adopt(to, this, handle));
       });
     });
-  }
-
-  deliversAgain(): boolean {
-    return this.#deliveries.odds(this.#redelivery);
   }
 
   #isDone(quietMs: number, isProgram: boolean): boolean {

@@ -7,6 +7,7 @@ import type { OwnershipTracker } from "../tracking/ownership-tracker.ts";
 import type { World } from "../world.ts";
 import type { CommandChecker } from "./command-checker.ts";
 import type { Fencing } from "./fencing.ts";
+import type { Handles } from "./handles.ts";
 import type { LeakedKeyChecker } from "./leaked-key-checker.ts";
 import type { LeaseTerms } from "./lease-terms.ts";
 import type { LostKeys } from "./lost-keys.ts";
@@ -23,6 +24,7 @@ export interface ExecutionParts {
   readonly lostKeys: LostKeys;
   readonly terms: LeaseTerms;
   readonly fencing: Fencing;
+  readonly handles: Handles;
   readonly commands: CommandChecker;
 }
 
@@ -52,17 +54,20 @@ export class Executions implements NodeWitness {
     if (kind === "release") this.#released(node, message, reply);
     if (kind === "check" && attempt?.releasedOn.get(node)?.from === message.from)
       attempt.overtaken.add(message);
-    world.log(node.id, message.unasked ? `${kind} again` : kind, token, shown(reply));
+    const what = nameCommand(message);
+    world.log(node.id, message.unasked ? `${what} again` : what, token, shown(reply));
     this.#parts.lostKeys.executed(node, message, reply);
     const cause = this.#findCause(message, attempt);
     for (const key of keys) this.#look(node, key, message, cause);
     fencing.executed(node, message, reply, attempt);
+    this.#parts.handles.executed(node, message, reply);
     if (kind === "acquire" && isDenial(reply)) this.#denied(node, message);
     ownership.check(keys);
   }
 
   suffered(node: SimulatedNode): void {
     for (const [key] of node.keys.all()) this.#parts.ownership.check([key]);
+    this.#parts.handles.suffered(node);
   }
 
   #look(node: SimulatedNode, key: string, { kind, token }: Message, cause: Cause): void {
@@ -87,7 +92,8 @@ export class Executions implements NodeWitness {
     const roundMs = Math.min(sentAtMs, isResent ? (extension?.sentMs ?? 0) : Infinity);
     const isLate = world.nowMs > overMs && world.nowMs > roundMs + limitMs;
     const askedMs = attempt?.askedMs.get(message) ?? sentAtMs;
-    return { askedMs, unasked: unasked || (kind === "extend" && isLate) };
+    const isSwap = message.formerToken !== undefined;
+    return { askedMs, unasked: unasked || (kind === "extend" && isLate), isSwap };
   }
 
   #released(node: SimulatedNode, message: Message, reply: NodeReply): void {
@@ -108,6 +114,12 @@ export class Executions implements NodeWitness {
     if (!keys.every((key) => node.keys.find(key, world.nowMs)?.token === token)) return;
     world.violate("agreement", `${node.id} denies ${token} its own keys`);
   }
+}
+
+/** Returns the word for a command in the history. */
+function nameCommand({ kind, formerToken, swapsBack }: Message): string {
+  if (formerToken === undefined) return kind;
+  return swapsBack ? "swap back" : "swap";
 }
 
 const isUnknownScript = (reply: NodeReply): boolean =>

@@ -1,6 +1,6 @@
 import type { Lease } from "@redlatch/core";
 import type { NodeReply } from "../../redis/memory-node.ts";
-import { isGrant, type Message } from "../network/message.ts";
+import { hasSwapped, isGrant, type Message } from "../network/message.ts";
 import type { SimulatedNode } from "../nodes/simulated-node.ts";
 import type { Attempt } from "../tracking/attempts.ts";
 import type { World } from "../world.ts";
@@ -41,7 +41,9 @@ export class Fencing {
     attempt: Attempt | undefined,
   ): void {
     for (const key of message.fences) node.fences.expect(key, 0);
-    if (!attempt || attempt.fences.length === 0 || !isGrant(reply)) return;
+    if (!attempt || attempt.fences.length === 0) return;
+    if (hasSwapped(message, reply)) noteFences(node, attempt);
+    if (!isGrant(reply)) return;
     if (message.kind === "acquire") this.#granted(node, message, reply, attempt);
     if (message.kind === "extend") this.#extended(node, message, attempt);
   }
@@ -57,7 +59,18 @@ export class Fencing {
       this.#expectLarger(attempt, token);
     } else if (token !== attempt.fencingToken) {
       this.#violate(attempt, `had ${attempt.fencingToken} before it was handed over`);
-    }
+    } else this.#expectLatest(attempt, token);
+  }
+
+  /** A lease must not be restored if another one has had its resources since the hand-over. */
+  #expectLatest(attempt: Attempt, token: number): void {
+    attempt.keys.forEach((key, index) => {
+      const larger = this.#handedOut
+        .get(key)
+        ?.find((other) => other > token && !this.#isExcused(attempt, index, other));
+      if (larger === undefined) return;
+      this.#violate(attempt, `is restored with the token ${token} for ${key}, after ${larger}`);
+    });
   }
 
   #expectLarger(attempt: Attempt, token: number): void {
@@ -78,13 +91,8 @@ export class Fencing {
   }
 
   #granted(node: SimulatedNode, { fence }: Message, reply: NodeReply, attempt: Attempt): void {
-    const { metFences, fences, candidate, fencingToken } = attempt;
-    if (!metFences.has(node)) {
-      metFences.set(
-        node,
-        fences.map((key) => node.fences.due(key)),
-      );
-    }
+    const { candidate, fencingToken } = attempt;
+    noteFences(node, attempt);
     // Otherwise it is a repair, which is not a proposal.
     if (fence !== candidate) this.#expectStored(node, attempt, fencingToken);
     else if (reply === 1) this.#expectStored(node, attempt, fence);
@@ -126,4 +134,13 @@ export class Fencing {
   #violate({ owner, token }: Attempt, message: string): void {
     this.#world.violate("fencing", `${owner.id}'s lease ${token} ${message}`);
   }
+}
+
+/** Notes which fences a node should have had at its first grant. */
+function noteFences(node: SimulatedNode, { metFences, fences }: Attempt): void {
+  if (metFences.has(node)) return;
+  metFences.set(
+    node,
+    fences.map((key) => node.fences.due(key)),
+  );
 }

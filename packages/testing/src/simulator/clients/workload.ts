@@ -1,4 +1,4 @@
-import { isRedlockError, type LeaseHandle, type ReleaseOutcome } from "@redlatch/core";
+import { isRedlockError, type LeaseHandle } from "@redlatch/core";
 import { CallerAborted } from "./counted-signal.ts";
 import type { Holding } from "./holding.ts";
 import type { SimulatedClient } from "./simulated-client.ts";
@@ -11,7 +11,7 @@ export interface Surroundings {
   readonly checksServers: boolean;
   /** Whether no more acquisitions are needed. */
   isStopping(): boolean;
-  /** Sends a handle to some client, which restores the lease and uses it. */
+  /** Sends a handle to some client, which restores the lease and uses it. It may also arrive twice. */
   send(handle: LeaseHandle, from: SimulatedClient): void;
   /** Whether a used handle is delivered again, as by a queue that delivers at least once. */
   deliversAgain(): boolean;
@@ -45,14 +45,28 @@ export async function adopt(
 ): Promise<void> {
   try {
     const autoExtend = client.chance.odds(0.3);
-    const holding = await client.restore(handle, {
-      autoExtend: chooseAutoExtend(autoExtend, undefined),
-    });
-    const outcome = await hold(client, around, holding, autoExtend);
-    // Only after its release, because nothing is promised if a handle is restored twice before that.
-    if (outcome === "released" && around.deliversAgain()) around.send(handle, client);
+    const holding = await restore(client, handle, chooseAutoExtend(autoExtend, undefined));
+    await hold(client, around, holding, autoExtend);
+    if (around.deliversAgain()) around.send(handle, client);
   } catch (error) {
     expected(client, error);
+  }
+}
+
+/** Usually tries again if too few nodes have answered, either immediately or after a while. */
+async function restore(
+  client: SimulatedClient,
+  handle: LeaseHandle,
+  autoExtend: boolean | undefined,
+): Promise<Holding> {
+  const { chance, settings } = client;
+  for (;;) {
+    try {
+      return await client.restore(handle, { autoExtend });
+    } catch (error) {
+      if (!isRedlockError(error, "QUORUM_UNREACHABLE") || chance.odds(0.25)) throw error;
+    }
+    if (chance.odds(0.5)) await client.sleep(chance.uniform() * settings.nodeTimeoutMs * 2);
   }
 }
 
@@ -124,17 +138,17 @@ async function hold(
   around: Surroundings,
   holding: Holding,
   autoExtend: boolean,
-): Promise<ReleaseOutcome | undefined> {
+): Promise<void> {
   await workUnder(client, around, holding).catch((error) => expected(client, error));
   switch (client.chance.weighted({ release: 12, late: 2, never: autoExtend ? 0 : 1, send: 2.5 })) {
     case "never":
-      return undefined;
+      return;
     case "send":
       if (!holding.isHeld()) break;
       around.send(holding.handOver(), client);
       // The lease must not be released by leaving its scope now.
       if (client.chance.odds(0.5)) await holding.release();
-      return undefined;
+      return;
     case "late":
       await client.sleep(holding.lease.remainingMs() + client.chance.uniform() * 10);
       break;
@@ -142,7 +156,7 @@ async function hold(
   }
   const released = holding.release();
   if (client.chance.odds(0.1)) await holding.release();
-  return released;
+  await released;
 }
 
 async function workUnder(

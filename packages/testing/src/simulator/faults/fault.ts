@@ -1,7 +1,10 @@
 import type { LineDamage } from "../nodes/node-lines.ts";
 import type { Survival } from "../nodes/simulated-node.ts";
 
-/** The purpose of a command. `check` asks for keys that the next task reuses. `other` is a script that the simulator does not know. */
+/**
+ * The purpose of a command. `look` reads the keys, or restores a lease. `release` also undoes a failed attempt or
+ * `restore`. `check` asks for keys that the next task reuses. `other` is a script that the simulator does not know.
+ */
 export type MessageKind = "acquire" | "extend" | "release" | "look" | "check" | "other";
 
 interface At {

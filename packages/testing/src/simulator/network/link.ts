@@ -9,7 +9,7 @@ import type { Chance } from "../random.ts";
 import type { Traits } from "../traits.ts";
 import type { World } from "../world.ts";
 import { Answer } from "./answer.ts";
-import { type Message, parseCommand } from "./message.ts";
+import { CommandReader, type Message, type Purpose } from "./message.ts";
 import type { Scripts } from "./scripts.ts";
 import { ServerWatch } from "./server-watch.ts";
 
@@ -63,6 +63,7 @@ export class Link implements RedisNode {
   readonly #node: SimulatedNode;
   readonly #linkSettings: LinkSettings;
   readonly #chance: Chance;
+  readonly #reader: CommandReader;
   readonly #sent: Record<MessageKind, number>;
   #lastArrivalMs = 0;
   #lastReplyMs = 0;
@@ -89,6 +90,7 @@ export class Link implements RedisNode {
       this.subscribe = (channel, listener) => this.#subscribe(channel, listener);
     }
     this.#chance = chance;
+    this.#reader = new CommandReader(wiring.scripts);
     this.#sent = { acquire: 0, extend: 0, release: 0, look: 0, check: 0, other: 0 };
     if (checksServers) {
       const watch = this.#createWatch(settings.ttlMs);
@@ -106,13 +108,13 @@ export class Link implements RedisNode {
     this.#process.touch();
     return new Promise((resolve, reject) => {
       const { world } = this.#wiring;
-      const kind = this.#wiring.scripts.kinds.get(command[1] as string) ?? "other";
-      const fate = this.#drawFate(kind);
+      const purpose = this.#reader.read(command);
+      const fate = this.#drawFate(purpose.kind);
       const answer = new Answer(resolve, reject);
       if (this.#linkSettings.honoursAbort) answer.endWith(options.signal);
       // The published types lack this member.
       const { serverCheck } = options as { readonly serverCheck?: ServerCheck };
-      const message = this.#message(command, kind, fate, answer, serverCheck);
+      const message = this.#message(command, purpose, fate, answer, serverCheck);
       this.#wiring.witness.sent(message, this.#node);
       if (fate.loseRequest) return this.#lose(message, "request", answer);
       const arrivesMs = this.#arrival(world.nowMs + this.#delayMs() + (fate.delayRequestMs ?? 0));
@@ -142,19 +144,18 @@ export class Link implements RedisNode {
 
   #message(
     command: Command,
-    kind: MessageKind,
+    purpose: Purpose,
     fate: Fate,
     answer: Answer,
     serverCheck: ServerCheck | undefined,
   ): Message {
     const { world, witness, scripts } = this.#wiring;
     const message: Message = {
-      kind,
+      ...purpose,
       upkeep: scripts.upkeep.get(command[1] as string),
       readsServer: serverCheck?.lostKeys !== undefined,
       asksForNewLock: (serverCheck?.pauseMs ?? 0) > 0,
       command,
-      ...parseCommand(command, scripts),
       from: this.#process.id,
       sentAtMs: world.nowMs,
       isResent: this.#takeResend(command),

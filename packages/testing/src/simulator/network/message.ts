@@ -22,6 +22,10 @@ export interface Message {
   readonly fence: number | undefined;
   /** The token of the attempt to which the command belongs. */
   readonly token: string;
+  /** If it belongs to a `restore`: the token of the handle, which `token` replaces. */
+  readonly formerToken: string | undefined;
+  /** Whether it is the release of a `restore` that has failed, which puts `formerToken` back in place of `token`. */
+  readonly swapsBack: boolean;
   /** The process that has sent it. */
   readonly from: string;
   readonly sentAtMs: number;
@@ -37,17 +41,50 @@ export interface Message {
   refused(error: Error): void;
 }
 
-/** Reads the keys and the token of a command. */
-export function parseCommand(
-  command: readonly string[],
-  { examining }: Scripts,
-): Pick<Message, "keys" | "fences" | "fence" | "token"> {
+/** What a command says by itself. */
+type ParsedCommand = Pick<Message, "keys" | "fences" | "fence" | "token" | "formerToken">;
+
+/** What a command is for. */
+export type Purpose = ParsedCommand & Pick<Message, "kind" | "swapsBack">;
+
+const NO_LOCK = { keys: [], fences: [], fence: undefined, token: "", formerToken: undefined };
+
+/** Reads the commands of one connection. */
+export class CommandReader {
+  readonly #scripts: Scripts;
+  /** For each token of a `restore`, that of its handle. */
+  readonly #formerTokens = new Map<string, string>();
+
+  constructor(scripts: Scripts) {
+    this.#scripts = scripts;
+  }
+
+  read(command: readonly string[]): Purpose {
+    const parsed = parseCommand(command, this.#scripts);
+    const { token, formerToken } = parsed;
+    // A `restore` is undone by its own script, with the two tokens exchanged.
+    if (formerToken !== undefined && this.#formerTokens.get(formerToken) === token)
+      return {
+        ...parsed,
+        kind: "release",
+        token: formerToken,
+        formerToken: token,
+        swapsBack: true,
+      };
+    if (formerToken !== undefined) this.#formerTokens.set(token, formerToken);
+    const kind = this.#scripts.kinds.get(command[1] as string) ?? "other";
+    return { ...parsed, kind, swapsBack: false };
+  }
+}
+
+/** Reads the keys and the tokens of a command. */
+function parseCommand(command: readonly string[], { examining }: Scripts): ParsedCommand {
   if (!command[0]?.startsWith("EVAL")) {
     const keys = command.slice(1, 2).filter((key) => !isMarker(key));
-    return { keys, fences: [], fence: undefined, token: "" };
+    return { ...NO_LOCK, keys };
   }
   const script = command[1] as string;
-  if (examining.has(script)) return { keys: [], fences: [], fence: undefined, token: "" };
+  if (examining.has(script)) return NO_LOCK;
   const count = Number(command[2]);
   const [value = "", , ...rest] = command.slice(3 + count);
   const fence = findOption(rest, "fence");
@@ -56,14 +93,17 @@ export function parseCommand(
   // With fencing, half of these keys are fences.
   const own = count - lines - markers;
   const locks = fence ? own / 2 : own;
-  const colon = value.indexOf(":");
+  const former = findOption(rest, "former");
   return {
     keys: command.slice(3, 3 + locks),
     fences: command.slice(3 + locks, 3 + own),
     fence: fence ? Number(fence) : undefined,
-    token: colon < 0 ? value : value.slice(0, colon),
+    token: withoutOwner(value),
+    formerToken: former && withoutOwner(former),
   };
 }
+
+const withoutOwner = (value: string): string => value.split(":", 1)[0] as string;
 
 /** The options of a script follow its value and its TTL, as pairs of a name and a value. */
 function findOption(options: readonly string[], name: string): string | undefined {
@@ -85,6 +125,12 @@ export const isReleased = (reply: NodeReply): boolean => reply === 1;
 /** Returns whether a node has granted the lock, with or without storing a proposal. */
 export const isGrant = (reply: NodeReply): boolean =>
   reply === 1 || hadKeys(reply) || (typeof reply === "string" && reply.startsWith("fence "));
+
+/** Returns whether a node has given the keys of a handle the token of a `restore`, or had done so before. */
+export function hasSwapped({ token, formerToken, swapsBack }: Message, reply: NodeReply): boolean {
+  if (formerToken === undefined || swapsBack) return false;
+  return /^(?:again )?held \S+ ([^:]*)/.exec(String(reply))?.[1] === token;
+}
 
 /** Whether a node that was asked to set the keys had them already. */
 export const hadKeys = (reply: NodeReply): boolean =>

@@ -57,6 +57,7 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
   kind = "extend";
   await lease.extend();
   kind = "look";
+  await redlock.inspect("lesson");
   const restored = await redlock.restore(lease.handOver());
   kind = "release";
   await restored.release();

@@ -26,6 +26,8 @@ type Ghost = Pick<Presence, "token" | "askedMs" | "goneAtMs" | "tainted">;
 export interface Cause {
   readonly askedMs: number;
   readonly unasked: boolean;
+  /** Whether the command only gives an existing key another token. */
+  readonly isSwap?: boolean;
 }
 
 /** The keys of a node as an observer sees them, with those that were lost, and since when each one exists. */
@@ -94,14 +96,15 @@ export class NodeKeys {
       return undefined;
     }
     if (entry && token !== undefined) {
+      const swapped = cause.isSwap ? this.find(key, nowMs) : undefined;
       this.#presences.set(key, {
         token,
         sinceMs: nowMs,
-        askedMs: cause.askedMs,
-        unasked: cause.unasked,
+        askedMs: swapped?.askedMs ?? cause.askedMs,
+        unasked: cause.unasked || swapped?.unasked === true,
         expiresAtMs: entry.expiresAtMs,
         goneAtMs: this.#clock.goneAtMs(entry.expiresAtMs),
-        tainted: this.#lost(key, nowMs),
+        tainted: [...(swapped?.tainted ?? NONE), ...this.#lost(key, nowMs)],
       });
     } else if (before) {
       this.#presences.delete(key);

@@ -34,11 +34,17 @@ interface Extension {
   isRenewed: boolean;
 }
 
-/** An attempt with its token: what was sent, and what came of it. */
+/** An attempt with its token: what was sent, and what came of it. A call of `restore` is an attempt, too. */
 export interface Attempt {
   readonly token: string;
   readonly process: Process;
   readonly keys: readonly string[];
+  /** If it restores a lease: the attempt whose token is in the handle. */
+  readonly former: Attempt | undefined;
+  /** The nodes that have swapped the handle's token for this one. */
+  readonly swappedOn: Set<SimulatedNode>;
+  /** After its hand-over: the nodes that have swapped this token for that of a `restore`. */
+  readonly replacedOn: Set<SimulatedNode>;
   /** With fencing: the keys of the fences, in the same order. */
   readonly fences: readonly string[];
   /** The fences that each node should have had when it granted. */
@@ -117,7 +123,7 @@ export interface Attempt {
   readonly checkedMs: Map<SimulatedNode, number>;
   /** The release that has deleted the keys on each node, even if its sender does not know that yet. */
   readonly releasedOn: Map<SimulatedNode, Message>;
-  /** Checks that a release of their own process has overtaken. Their answers show no loss. */
+  /** Checks that a `restore` or a release of their own process has overtaken. Their answers show no loss. */
   readonly overtaken: Set<Message>;
   /** Whether its lease was handed over, so that the giver no longer removes its keys. */
   isHandedOver: boolean;
@@ -133,7 +139,7 @@ export interface Attempt {
   keptUntilMs: number;
   /** Until when a release keeps its keys (minHoldMs). */
   standsUntilMs: number;
-  /** The client to which it belongs. A hand-over changes it. */
+  /** The client to which it belongs. After a hand-over, that is the one which has restored its lease. */
   owner: Process;
 }
 
@@ -155,20 +161,24 @@ export class Attempts {
   of(message: Message, process: Process, limitMs: number): { attempt: Attempt; isNew: boolean } {
     const known = this.#byToken.get(message.token);
     if (known) return { attempt: known, isNew: false };
+    const former = this.#byToken.get(message.formerToken ?? "");
     const attempt: Attempt = {
       token: message.token,
       process,
       keys: message.keys,
+      former,
+      swappedOn: new Set(),
+      replacedOn: new Set(),
       fences: message.fences,
       metFences: new Map(),
-      candidate: message.fence,
+      candidate: former ? former.candidate : message.fence,
       stored: new Map(),
       isStoring: false,
-      fencingToken: undefined,
+      fencingToken: former?.fencingToken,
       handedOutMs: Infinity,
       before: undefined,
       startedMs: process.sendToken(message.token) ?? message.sentAtMs,
-      keysUntilMs: 0,
+      keysUntilMs: former?.keysUntilMs ?? 0,
       troubles: new Map(),
       underWay: new Map(),
       unanswered: new Map(),
@@ -182,8 +192,8 @@ export class Attempts {
       terms: undefined,
       heldSinceMs: process.clock.monotonicNowMs(),
       holdLimitMs: Infinity,
-      askedTtlMs: undefined,
-      lastingTtlsMs: new Set(),
+      askedTtlMs: former?.askedTtlMs,
+      lastingTtlsMs: new Set(former?.lastingTtlsMs),
       isHeldAtRelease: false,
       extension: undefined,
       answered: new Set(),

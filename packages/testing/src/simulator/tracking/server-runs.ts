@@ -30,11 +30,11 @@ export class ServerRuns {
   }
 }
 
-/** Names the keys of a token in one process. After a hand-over, two processes know the same token. */
+/** Names the keys of a token in one process. After a hand-over, the receiver also releases the token of the giver. */
 export const nameKeys = (processId: string, token: string): string => `${processId} ${token}`;
 
 function mayHaveKeys(reply: NodeReply, token: string): boolean {
   if (reply instanceof Error || reply === 0 || reply === "") return false;
-  const [, holder = token] = /^held \S+ ([^:]*)/.exec(String(reply)) ?? [];
+  const [, holder = token] = /^(?:again )?held \S+ ([^:]*)/.exec(String(reply)) ?? [];
   return holder === token;
 }

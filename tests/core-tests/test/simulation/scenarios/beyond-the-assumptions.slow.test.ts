@@ -1,3 +1,4 @@
+import type { LeaseHandle } from "@redlatch/core";
 import { type Fault, reportOf, simulate } from "@redlatch/testing/simulator";
 import { describe, expect, it } from "vitest";
 import { expectKept, type Part, play, TTL_MS } from "../scenario.ts";
@@ -35,6 +36,27 @@ describe("node clocks that run faster than the assumed drift", () => {
     const found = await firstBroken({ faults: { weights: { "node-clock-rate": 1, pause: 1 } } });
     expect(found).toMatch(/exclusion|backing/);
   });
+});
+
+it("a failover that loses a restore lets a second delivery of its handle hold the lock, despite the restart guard", async () => {
+  let handle: LeaseHandle | undefined;
+  const giver: Part = async (client) => {
+    handle = (await client.acquire("a")).handOver();
+  };
+  const restoreAfter =
+    (ms: number): Part =>
+    async (client) => {
+      await client.sleep(ms);
+      const holding = await client.restore(handle as LeaseHandle);
+      await client.sleep(50);
+      await holding.release();
+    };
+  const broken = await brokenBy(
+    [giver, restoreAfter(20), restoreAfter(40)],
+    [{ kind: "fail-over", atMs: 30, node: 0, lagMs: 15 }],
+    { nodes: 1, options: { restartGuard: { maxTtlMs: 2 * TTL_MS } } },
+  );
+  expect(broken).toEqual(["exclusion"]);
 });
 
 describe("a node that comes back without its keys, and without a restart guard", () => {

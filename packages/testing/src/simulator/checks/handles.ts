@@ -1,0 +1,74 @@
+import type { NodeReply } from "../../redis/memory-node.ts";
+import { hasSwapped, type Message } from "../network/message.ts";
+import type { SimulatedNode } from "../nodes/simulated-node.ts";
+import type { Attempt, Attempts } from "../tracking/attempts.ts";
+import type { World } from "../world.ts";
+
+/** Checks that a handle gives at most one lease, and that a `restore` that fails leaves the lock to the next one. */
+export class Handles {
+  readonly #world: World;
+  readonly #attempts: Attempts;
+  /** By the attempt that was handed over: the restorations that have led to a lease. */
+  readonly #winners = new Map<Attempt, Attempt[]>();
+  /** The same for the nodes that have got its keys again after a swap, and so cannot know of that. */
+  readonly #revivedOn = new Map<Attempt, Set<SimulatedNode>>();
+
+  constructor(world: World, attempts: Attempts) {
+    this.#world = world;
+    this.#attempts = attempts;
+  }
+
+  sent({ kind, token, from, swapsBack }: Message): void {
+    const { former, isLease } = this.#attempts.get(token) ?? {};
+    if (kind !== "release" || !former || isLease || swapsBack) return;
+    this.#world.violate("handle", `${from} deletes the lock of ${former.token}, and has no lease`);
+  }
+
+  executed(node: SimulatedNode, message: Message, reply: NodeReply): void {
+    const attempt = this.#attempts.get(message.token);
+    if (attempt?.former && hasSwapped(message, reply)) {
+      attempt.swappedOn.add(node);
+      attempt.former.replacedOn.add(node);
+    }
+    // A duplicate of the first acquisition, or a late repair.
+    if (message.kind === "acquire") this.#noteRevivals(node, message.keys);
+  }
+
+  /** The node may have gone back to older data. */
+  suffered(node: SimulatedNode): void {
+    const keys = Array.from(node.keys.all(), ([key]) => key);
+    this.#noteRevivals(node, keys);
+  }
+
+  /** A call of `restore` has returned a lease. */
+  won(attempt: Attempt): void {
+    const { former, swappedOn, process, token } = attempt;
+    if (!former) return;
+    const winners = this.#winners.get(former) ?? [];
+    this.#winners.set(former, [...winners, attempt]);
+    const revivedOn = this.#revivedOn.get(former) ?? new Set();
+    // Two quorums share a node. Each shared node needs a reason why it has swapped the same token twice.
+    const earlier = winners.find((other) =>
+      [...swappedOn].some((node) => other.swappedOn.has(node) && !revivedOn.has(node)),
+    );
+    if (!earlier) return;
+    const message = `restores ${former.token} as ${token}, after it was restored as ${earlier.token}`;
+    this.#world.violate("handle", `${process.id} ${message}`);
+  }
+
+  #noteRevivals(node: SimulatedNode, keys: readonly string[]): void {
+    const { nowMs } = this.#world;
+    for (const key of keys) {
+      const presence = node.keys.find(key, nowMs);
+      const attempt = presence?.sinceMs === nowMs && this.#attempts.get(presence.token);
+      if (!attempt) continue;
+      // The keys of a restoration that has failed get the handle's token back.
+      const given = attempt.isLease ? attempt : attempt.former;
+      if (!given?.replacedOn.has(node)) continue;
+      this.#revivedOn.set(
+        given,
+        (this.#revivedOn.get(given) ?? new Set<SimulatedNode>()).add(node),
+      );
+    }
+  }
+}
