@@ -19,6 +19,30 @@ export const CLEARING_UP: readonly Mutation[] = [
     replacement: "",
   },
   {
+    // A restore that fails leaves no keys with its new token.
+    name: "the undo of a failed restore",
+    violates: ["leftover"],
+    where: "restore",
+    anchor: "if ($round) $claim.undo(",
+    replacement: "if (false) $claim.undo(",
+  },
+  {
+    // The undo of a restore does not delete the keys, so that the handle can be restored again.
+    name: "the swap back after a failed restore",
+    violates: ["handle"],
+    where: "restore",
+    anchor: "{ wrap: ($node) => $mutex.restore($node, $former, $claim.value) }",
+    replacement: "{}",
+  },
+  {
+    // After a restore, the keys with the handle's token are released on the nodes that have not swapped it.
+    name: "the release of a handle's former keys",
+    violates: ["leftover"],
+    where: "releaseFormerKeys",
+    anchor: "$formerKeys.release({ isUndo: true });",
+    replacement: "",
+  },
+  {
     // Undo and release are also sent to nodes that have failed or not answered.
     name: "undo on nodes that did not grant",
     violates: ["leftover"],

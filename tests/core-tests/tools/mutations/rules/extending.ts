@@ -101,6 +101,23 @@ export const EXTENDING: readonly Mutation[] = [
     replacement: "[0]",
   },
   {
+    // Each node replaces the token of a handle, so that only one call can restore it.
+    name: "a new token for a restored lease",
+    conditions: { nodes: 1 },
+    violates: ["exclusion"],
+    where: "restore",
+    anchor: "const token = settings.random.token();",
+    replacement: "const { token } = handle;",
+  },
+  {
+    // A node does not swap keys that another call has restored.
+    name: "the compare in the swap of a restore",
+    violates: ["handle"],
+    where: "lua/mutex/restore.lua",
+    anchor: "holder ~= value and holder ~= options.former",
+    replacement: "false",
+  },
+  {
     // A lease ends for its holder when it is handed over.
     name: "the end of the giver's lease",
     violates: ["exclusion"],

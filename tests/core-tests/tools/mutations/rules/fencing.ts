@@ -92,6 +92,19 @@ export const FENCING: readonly Mutation[] = [
     replacement: "fence: undefined",
   },
   {
+    // Keys that a late command has set again are not restored if another client has had the lock since.
+    name: "the fence check of a restore",
+    conditions: {
+      nodes: 1,
+      options: { ttlMs: 200, nodeTimeoutMs: 20, retryDelayMs: 10, fencing: true },
+      faults: [{ kind: "network", atMs: 0, durationMs: 4_000, duplicate: 1, lateMs: 600 }],
+    },
+    violates: ["fencing"],
+    where: "lua/mutex/restore.lua",
+    anchor: "if isOvertaken or",
+    replacement: "if",
+  },
+  {
     // A fence lives longer than its lease, by much more than clocks may differ.
     name: "fencing beyond the lease's end",
     violates: ["fencing"],
