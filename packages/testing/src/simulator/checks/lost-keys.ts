@@ -44,7 +44,8 @@ export class LostKeys {
     tenure.mayComeBack ||= this.#listReplaced(tenure).length > 0;
     if (message.kind === "release") this.#checkRelease(tenure, message);
     if (!message.upkeep) return true;
-    if (tenure.end) this.#violate(tenure, `are sent to ${node.id} after ${tenure.end}`);
+    if (tenure.end && !this.#isFinishingRound(tenure))
+      this.#violate(tenure, `are sent to ${node.id} after ${tenure.end}`);
     else if (message.upkeep === "extension") this.#checkQuestion(tenure, message, node);
     else this.#checkRepair(tenure, message, node);
     return true;
@@ -110,9 +111,16 @@ export class LostKeys {
   }
 
   #checkRelease(tenure: Tenure, message: Message): void {
+    tenure.isReleaseSent = true;
     const keepMs = commandTtlMs(message);
     const allowedMs = tenure.mayComeBack ? tenure.minHoldMs + SLACK_MS : 0;
     if (keepMs > allowedMs) this.#violate(tenure, `stay for ${keepMs} ms after their release`);
+  }
+
+  /** Whether the release may still be waiting for the round that was in flight when the work returned. */
+  #isFinishingRound({ finishesRound, end, endedMs, isReleaseSent, process }: Tenure): boolean {
+    if (!finishesRound || end !== "the release" || isReleaseSent) return false;
+    return this.#world.nowMs <= Math.max(endedMs, process.caughtUpMs) + this.#limitMs * 1.1 + 2;
   }
 
   #showsDeletion({ deletedOn }: KeyInquiry): boolean {

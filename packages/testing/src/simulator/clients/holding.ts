@@ -57,7 +57,7 @@ export class Holding {
       kind,
       process,
       keys,
-      checker.releaseBoundMs(this.lease),
+      checker.releaseBoundMs(process, this.lease),
     );
     const outcome = await this.lease.release();
     checker.released(operation, this.lease, outcome, again);

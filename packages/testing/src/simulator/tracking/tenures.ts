@@ -15,6 +15,8 @@ export interface TenureTerms {
   /** The longest TTL that the holder has asked for. */
   longestTtlMs: number;
   readonly minHoldMs: number;
+  /** Whether its release after a loss waits for the round in flight, so that the keys can stay for `minHoldMs`. */
+  readonly finishesRound: boolean;
   /**
    * Until when Redlatch would extend the lease for work that it runs. -Infinity if it runs none, or extends nothing.
    */
@@ -31,6 +33,10 @@ export interface Tenure extends TenureTerms {
   isTold: boolean;
   /** Why the holder is done with it. */
   end: "the release" | "the hand-over" | "close()" | undefined;
+  /** When the holder was done with it, in true time. */
+  endedMs: number;
+  /** Whether a node was sent its release since the loss. */
+  isReleaseSent: boolean;
   /** Whether a server that had its keys was replaced, as far as that concerns the loss. */
   mayComeBack: boolean;
   /** Whether the holder has sent its keys to a node since the loss. */
@@ -62,6 +68,8 @@ export class Tenures {
       isLost: false,
       isTold: false,
       end: undefined,
+      endedMs: Infinity,
+      isReleaseSent: false,
       mayComeBack: false,
       hasPutBack: false,
       inquiry: undefined,
@@ -99,7 +107,9 @@ export class Tenures {
   /** The holder releases a lease, or has handed it over. */
   ends(process: Process, lease: Lease, end: NonNullable<Tenure["end"]>): void {
     const tenure = this.findByLease(process, lease);
-    if (tenure) tenure.end ??= end;
+    if (!tenure || tenure.end) return;
+    tenure.end = end;
+    tenure.endedMs = this.#world.nowMs;
   }
 
   closed(process: Process): void {

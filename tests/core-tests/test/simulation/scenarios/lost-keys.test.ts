@@ -49,3 +49,24 @@ it("the keys of a lost lease from acquire come back only until its deadline", as
   expect(findTime(result, /c2 holds/)).toBeGreaterThan(TTL_MS * 0.9);
   expect(findTime(result, /c2 holds/)).toBeLessThan(TTL_MS * 1.2);
 });
+
+it("keys that come back after the work has stopped at its signal stay for minHoldMs", async () => {
+  const options = { autoExtend: true, onLost: "return", minHoldMs: TTL_MS * 0.9 } as const;
+  const stopping: Part = (client) =>
+    client.using("a", options, async ({ lease }) => {
+      await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
+    });
+  const rival = createRival(TTL_MS * 0.6);
+  const result = await expectKept([stopping, rival], restartAll(30), SERVER_CHECK);
+  expect(findTime(result, /gets back the keys/)).toBeGreaterThan(findTime(result, /c1 releases/));
+  expect(findTime(result, /c2 holds/)).toBeGreaterThan(options.minHoldMs);
+});
+
+it("running work gets its keys back before a waiter if a failover brings back an earlier holder's key", async () => {
+  const earlier: Part = (client) => client.using("a", {}, () => client.sleep(20));
+  const later: Part = (client) => client.sleep(25).then(() => worker(client));
+  const faults: Fault[] = NODES.map((node) => ({ kind: "fail-over", atMs: 40, node, lagMs: 30 }));
+  const result = await expectKept([earlier, later, createRival(50)], faults, SERVER_CHECK);
+  expect(findTime(result, /gets back the keys/)).toBeGreaterThan(TTL_MS);
+  expect(findTime(result, /c3 holds/)).toBeGreaterThan(findTime(result, /c2 releases/));
+});

@@ -72,8 +72,8 @@ export const LOST_KEYS: readonly Mutation[] = [
     conditions: FREQUENT_RESTARTS,
     violates: ["lost keys"],
     where: "Extender.mayExtendAutomatically",
-    anchor: "&& this.#$holdLimitMs(this.#$now()) > 0",
-    replacement: "",
+    anchor: "this.#$holdLimitMs(this.#$now()) > 0",
+    replacement: "true",
   },
   {
     // An answer that arrives after the release brings no keys back.
