@@ -4,7 +4,7 @@ import type { SimulatedNode } from "../nodes/simulated-node.ts";
 import type { Attempt, Attempts } from "../tracking/attempts.ts";
 import type { World } from "../world.ts";
 
-/** Checks that a handle gives at most one lease, and that a `restore` that fails leaves the lock to the next one. */
+/** Checks that a handle gives at most one lease, and that neither its giver nor a `restore` that fails deletes its lock. */
 export class Handles {
   readonly #world: World;
   readonly #attempts: Attempts;
@@ -12,6 +12,8 @@ export class Handles {
   readonly #winners = new Map<Attempt, Attempt[]>();
   /** The same for the nodes that have got its keys again after a swap, and so cannot know of that. */
   readonly #revivedOn = new Map<Attempt, Set<SimulatedNode>>();
+  /** The same for the processes that have called `restore`. */
+  readonly #receivers = new Map<Attempt, Set<string>>();
 
   constructor(world: World, attempts: Attempts) {
     this.#world = world;
@@ -19,9 +21,15 @@ export class Handles {
   }
 
   sent({ kind, token, from, swapsBack }: Message): void {
-    const { former, isLease } = this.#attempts.get(token) ?? {};
-    if (kind !== "release" || !former || isLease || swapsBack) return;
-    this.#world.violate("handle", `${from} deletes the lock of ${former.token}, and has no lease`);
+    const attempt = this.#attempts.get(token);
+    if (!attempt) return;
+    const { former, isLease, isHandedOver } = attempt;
+    if (former) addTo(this.#receivers, former, from);
+    if (kind !== "release") return;
+    if (former && !isLease && !swapsBack)
+      this.#world.violate("handle", `${from} deletes the lock of ${former.token} without a lease`);
+    if (isHandedOver && !this.#receivers.get(attempt)?.has(from))
+      this.#world.violate("handle", `${from} releases ${token} after its hand-over`);
   }
 
   executed(node: SimulatedNode, message: Message, reply: NodeReply): void {
@@ -64,11 +72,11 @@ export class Handles {
       if (!attempt) continue;
       // The keys of a restoration that has failed get the handle's token back.
       const given = attempt.isLease ? attempt : attempt.former;
-      if (!given?.replacedOn.has(node)) continue;
-      this.#revivedOn.set(
-        given,
-        (this.#revivedOn.get(given) ?? new Set<SimulatedNode>()).add(node),
-      );
+      if (given?.replacedOn.has(node)) addTo(this.#revivedOn, given, node);
     }
   }
+}
+
+function addTo<Value>(sets: Map<Attempt, Set<Value>>, attempt: Attempt, value: Value): void {
+  sets.set(attempt, (sets.get(attempt) ?? new Set<Value>()).add(value));
 }

@@ -128,8 +128,7 @@ export const EXTENDING: readonly Mutation[] = [
   {
     // The release of a lease that was handed over does nothing.
     name: "the giver's release without effect",
-    conditions: { nodes: 1, faults: { count: 20, weights: { network: 1 } } },
-    violates: ["backing", "exclusion"],
+    violates: ["handle"],
     where: "LeaseState.#startRelease",
     anchor: 'if (this.state === "handed over") return "expired";',
     replacement: "",
