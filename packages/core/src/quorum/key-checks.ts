@@ -57,8 +57,8 @@ export class KeyChecks {
   }
 
   /**
-   * Notes that another process may release the keys now. That release cannot wait for a check. So on nodes that are not
-   * `ordered`, a check that is still in flight cannot reveal a loss to the task that has left the keys.
+   * Notes that another process may give the keys a new token now, which cannot wait for a check. So on nodes that are
+   * not `ordered`, a check that is still in flight cannot reveal a loss to the task that has left the keys.
    */
   handOver(): void {
     this.#sendUnsent();

@@ -45,7 +45,7 @@ export const endingScenarios: readonly LockScenario[] = [
   }),
   scenario("an abort reaches the work, whose lock is still released", async (stage) => {
     const controller = new AbortController();
-    const options = { signal: controller.signal };
+    const options = { signal: controller.signal, onLost: "return" } as const;
     const result = await stage.client().using(stage.resource, options, async ({ signal }) => {
       controller.abort("shutting down");
       return signal.reason;

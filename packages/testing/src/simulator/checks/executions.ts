@@ -52,7 +52,7 @@ export class Executions implements NodeWitness {
       renewals.confirm(node, token, keys);
     }
     if (kind === "release") this.#released(node, message, reply);
-    if (kind === "check" && attempt?.releasedOn.get(node)?.from === message.from)
+    if (kind === "check" && attempt && isOvertaken(message, attempt, node))
       attempt.overtaken.add(message);
     const what = nameCommand(message);
     world.log(node.id, message.unasked ? `${what} again` : what, token, shown(reply));
@@ -114,6 +114,13 @@ export class Executions implements NodeWitness {
     if (!keys.every((key) => node.keys.find(key, world.nowMs)?.token === token)) return;
     world.violate("agreement", `${node.id} denies ${token} its own keys`);
   }
+}
+
+/** Returns whether a check finds no keys because its own process has released them, or has handed them over. */
+function isOvertaken({ from }: Message, attempt: Attempt, node: SimulatedNode): boolean {
+  const release = attempt.releasedOn.get(node);
+  if (!attempt.isHandedOver) return release?.from === from;
+  return release !== undefined || attempt.replacedOn.has(node);
 }
 
 /** Returns the word for a command in the history. */

@@ -7,6 +7,7 @@ import {
   Semaphore,
   type UsingOptions,
 } from "@redlatch/core";
+import type { RedisNode } from "@redlatch/core/internal";
 import { reentrant } from "@redlatch/reentrant";
 import { memoryNode } from "@redlatch/testing";
 import { afterEach, describe, expect, it, vi } from "vitest";
@@ -153,20 +154,15 @@ it("hung work is printed each hour, with the name that forceRelease needs", asyn
 it("hung work whose keys have come back is also printed each hour", async () => {
   const readWarnings = recordWarnings();
   const memory = memoryNode();
-  const redlock = new Redlock(
-    [
-      {
-        name: memory.name,
-        watchServer: () => () => {},
-        send(command, { serverCheck }) {
-          serverCheck?.lostKeys?.onReplaced();
-          return memory.send(command);
-        },
-      },
-    ],
-    LONG_TTL,
-  );
-  redlock.using("export", hang);
+  const restarted: RedisNode = {
+    name: memory.name,
+    watchServer: () => () => {},
+    send(command, { serverCheck }) {
+      serverCheck?.lostKeys?.onReplaced();
+      return memory.send(command);
+    },
+  };
+  new Redlock([restarted], LONG_TTL).using("export", hang);
   await vi.advanceTimersByTimeAsync(MINUTE_MS);
   memory.flush();
   await vi.advanceTimersByTimeAsync(2 * HOUR_MS + LONG_TTL.ttlMs);
