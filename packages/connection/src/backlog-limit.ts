@@ -1,4 +1,5 @@
-import { after } from "./runtime/timer.ts";
+import type { Clock } from "@redlatch/core";
+import { startBackgroundTimer } from "./runtime/timer.ts";
 import { GRACE_MS, SILENCE_MS } from "./time-limits.ts";
 
 /** How many commands may wait for a silent server. Some have to, so that releases follow the locks they undo. */
@@ -14,7 +15,12 @@ interface Silence {
 
 /** Decides when a silent server gets no more commands, so that they do not fill the memory. */
 export class BacklogLimit {
+  readonly #clock: Clock;
   #silence: Silence | undefined;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
 
   /**
    * Returns whether another command may join the backlog. A busy process may be the cause of a silence, so that counts
@@ -25,7 +31,7 @@ export class BacklogLimit {
   admit(backlog: number, sinceMs: number | undefined): boolean {
     if (backlog <= MAX_BACKLOG || sinceMs === undefined) return true;
     if (this.#silence?.sinceMs === sinceMs) return !this.#silence.isConfirmed;
-    if (performance.now() - sinceMs > SILENCE_MS) this.#noteSilence(sinceMs);
+    if (this.#clock.monotonicMs() - sinceMs > SILENCE_MS) this.#noteSilence(sinceMs);
     return true;
   }
 
@@ -36,6 +42,8 @@ export class BacklogLimit {
       silence.isConfirmed = true;
     };
     // The grace begins when the present task is over.
-    after(0, () => after(GRACE_MS, confirm));
+    startBackgroundTimer(this.#clock, 0, () =>
+      startBackgroundTimer(this.#clock, GRACE_MS, confirm),
+    );
   }
 }

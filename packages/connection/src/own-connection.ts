@@ -1,7 +1,8 @@
+import type { Clock } from "@redlatch/core";
 import { isUnanswered } from "@redlatch/core/internal";
 import type { Connection, Connector } from "./driver.ts";
 import { STILL_CONNECTING } from "./errors.ts";
-import { after } from "./runtime/timer.ts";
+import { startBackgroundTimer } from "./runtime/timer.ts";
 import { OPEN_TIMEOUT_MS } from "./time-limits.ts";
 
 interface Listeners {
@@ -19,13 +20,14 @@ interface WatchedCommand {
 
 /** A connection of our own, from the attempt to open it to its end. */
 export class OwnConnection {
-  readonly startedMs: number = performance.now();
+  readonly startedMs: number;
   /** The connection as the adapter provides it. Commands that are sent directly on it are not watched. */
   readonly driver: Connection;
   /** Resolves when the attempt to connect is over, also if it has failed. */
   readonly attempt: Promise<void>;
   /** Called when the watched command has got a reply. */
   onAnswer: ((key: string, sentMs: number) => void) | undefined;
+  readonly #clock: Clock;
   readonly #listeners: Listeners;
   #cause: unknown;
   #pendingCount = 0;
@@ -34,7 +36,9 @@ export class OwnConnection {
   #state: "opening" | "open" | "draining" | "closed" = "opening";
   #endAttempt = (): void => {};
 
-  constructor(client: Connector, listeners: Listeners = {}) {
+  constructor(client: Connector, clock: Clock, listeners: Listeners = {}) {
+    this.startedMs = clock.monotonicMs();
+    this.#clock = clock;
     this.#listeners = listeners;
     this.driver = client.connect({
       onReady: () => {
@@ -44,7 +48,9 @@ export class OwnConnection {
       onFailure: (cause) => this.close(cause),
       onMessage: (channel) => listeners.onMessage?.(channel),
     });
-    const cancelTimeout = after(OPEN_TIMEOUT_MS, () => this.close(new Error(STILL_CONNECTING)));
+    const cancelTimeout = startBackgroundTimer(clock, OPEN_TIMEOUT_MS, () =>
+      this.close(new Error(STILL_CONNECTING)),
+    );
     this.attempt = new Promise<void>((resolve) => {
       this.#endAttempt = resolve;
     }).then(cancelTimeout);
@@ -120,7 +126,7 @@ export class OwnConnection {
     if (this.#state === "closed") return;
     this.#state = "closed";
     this.#cause = cause;
-    this.#closedSilentSinceMs = this.#watched?.sentMs ?? performance.now();
+    this.#closedSilentSinceMs = this.#watched?.sentMs ?? this.#clock.monotonicMs();
     this.driver.close();
     this.#endAttempt();
     this.#listeners.onClose?.();
@@ -134,6 +140,7 @@ export class OwnConnection {
     }
     this.#pendingCount--;
     // The close is delayed, because the node must not count as ordered while the core handles this answer.
-    if (this.#pendingCount === 0 && this.#state === "draining") after(0, () => this.close());
+    if (this.#pendingCount === 0 && this.#state === "draining")
+      startBackgroundTimer(this.#clock, 0, () => this.close());
   }
 }

@@ -3,6 +3,7 @@ import {
   isConnectionLost,
   isLoginRefused,
   isUnanswered,
+  systemClock,
 } from "@redlatch/core/internal";
 import type { Connector } from "./driver.ts";
 import { notSent } from "./errors.ts";
@@ -109,7 +110,7 @@ export class Subscriber {
   #connect({ exceptChannel }: { exceptChannel?: string } = {}): OwnConnection {
     this.close();
     this.#failure = undefined;
-    const connection: OwnConnection = new OwnConnection(this.#client, {
+    const connection: OwnConnection = new OwnConnection(this.#client, systemClock, {
       onClose: () => this.#noteLoss(connection),
       onMessage: (channel) => this.#notify(channel),
     });

@@ -21,7 +21,10 @@ export class Supervisor {
   #reconnector: Reconnector | undefined;
   #hasSent = false;
 
-  /** @param servers - Pass it if other supervisors serve the same node, before or beside this one. */
+  /**
+   * @param servers - Pass it if other supervisors serve the same node, before or beside this one. The connection for
+   *   locks runs on its clock.
+   */
   constructor(
     userClient: UserClient,
     replication: Replication | undefined,
@@ -33,7 +36,7 @@ export class Supervisor {
     this.#sender = perRequest(() => {
       // In workerd each request has a new connection, and knows nothing of earlier ones.
       const checks = this.#isWorkerd ? undefined : new ServerChecks(client, servers);
-      const connection = new LockConnection(client, {
+      const connection = new LockConnection(client, servers.clock, {
         onAdoption: (adopted, previous) => {
           checks?.add(adopted);
           if (previous) this.#subscriber().reopen();
@@ -41,7 +44,7 @@ export class Supervisor {
         onClose: () => this.#reconnector?.start(),
       });
       this.#reconnector = checks && new Reconnector(client, connection, checks, servers);
-      return new Sender(client, connection, checks);
+      return new Sender(client, servers.clock, connection, checks);
     });
     this.#subscriber = perRequest(() => new Subscriber(client));
   }

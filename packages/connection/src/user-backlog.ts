@@ -1,8 +1,9 @@
+import { systemClock } from "@redlatch/core/internal";
 import { BacklogLimit } from "./backlog-limit.ts";
 
 /** Our unanswered commands on a connection of the user, which keeps them for as long as it is blocked or reconnects. */
 export class UserBacklog {
-  readonly #limit = new BacklogLimit();
+  readonly #limit = new BacklogLimit(systemClock);
   /** The oldest comes first. */
   readonly #commands = new Set<{ readonly sinceMs: number }>();
 

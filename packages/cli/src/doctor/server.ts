@@ -1,6 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { isRefusal, type Reading, readServer } from "@redlatch/connection";
 import type { Command, RedisNode } from "@redlatch/core";
+import { systemClock } from "@redlatch/core/internal";
 import { askNode } from "../connection/ask-node.ts";
 import type { Connection } from "../connection/connect.ts";
 import { NoAnswerError } from "../connection/in-time.ts";
@@ -100,7 +101,7 @@ export class Server {
       send: (command: Command) => this.ask(command),
     };
     try {
-      const reading = await readServer(master, this.key);
+      const reading = await readServer(master, this.key, systemClock);
       return { ...reading, fields: parseInfo(reading.info ?? "") };
     } catch (error) {
       if (error instanceof NoAnswerError || !isRefusal(error, { isUnreadNode: true })) throw error;

@@ -1,6 +1,7 @@
+import type { Clock } from "@redlatch/core";
 import type { Connector } from "../driver.ts";
 import { OwnConnection } from "../own-connection.ts";
-import { after } from "../runtime/timer.ts";
+import { startBackgroundTimer } from "../runtime/timer.ts";
 import { OPEN_TIMEOUT_MS, SILENCE_MS } from "../time-limits.ts";
 import type { Trial } from "./trials.ts";
 
@@ -22,14 +23,16 @@ interface CandidateOwner {
  */
 export class Candidates {
   readonly #client: Connector;
+  readonly #clock: Clock;
   readonly #owner: CandidateOwner;
   readonly #all = new Set<OwnConnection>();
   /** The last attempt, until it is overdue. */
   #newest: OwnConnection | undefined;
   #cancelOverdue = (): void => {};
 
-  constructor(client: Connector, owner: CandidateOwner) {
+  constructor(client: Connector, clock: Clock, owner: CandidateOwner) {
     this.#client = client;
+    this.#clock = clock;
     this.#owner = owner;
   }
 
@@ -52,7 +55,7 @@ export class Candidates {
     await candidate.attempt;
     let hasPassed = false;
     if (candidate.isReady && !this.#owner.takesAnyConnection())
-      hasPassed = await runTrial(trial, candidate);
+      hasPassed = await runTrial(this.#clock, trial, candidate);
 
     const wasCancelled = !this.#all.has(candidate);
     if (wasCancelled) return;
@@ -75,11 +78,13 @@ export class Candidates {
   }
 
   #add(): OwnConnection {
-    const candidate = new OwnConnection(this.#client, { onClose: this.#owner.onClose });
+    const candidate = new OwnConnection(this.#client, this.#clock, {
+      onClose: this.#owner.onClose,
+    });
     this.#all.add(candidate);
     this.#newest = candidate;
     this.#cancelOverdue();
-    this.#cancelOverdue = after(SILENCE_MS, () => {
+    this.#cancelOverdue = startBackgroundTimer(this.#clock, SILENCE_MS, () => {
       this.#newest = undefined;
       this.#owner.onOverdue();
     });
@@ -87,7 +92,7 @@ export class Candidates {
   }
 }
 
-function runTrial(trial: Trial, candidate: OwnConnection): Promise<boolean> {
-  const cancelTimeout = after(OPEN_TIMEOUT_MS, () => candidate.close());
+function runTrial(clock: Clock, trial: Trial, candidate: OwnConnection): Promise<boolean> {
+  const cancelTimeout = startBackgroundTimer(clock, OPEN_TIMEOUT_MS, () => candidate.close());
   return trial(candidate).finally(cancelTimeout);
 }

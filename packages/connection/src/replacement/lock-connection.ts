@@ -1,8 +1,9 @@
+import type { Clock } from "@redlatch/core";
 import type { UserClient } from "../driver.ts";
 import { describeAttempt } from "../errors.ts";
 import { canFallBack } from "../fallback.ts";
 import type { OwnConnection } from "../own-connection.ts";
-import { after, sleep } from "../runtime/timer.ts";
+import { sleep, startBackgroundTimer } from "../runtime/timer.ts";
 import { GRACE_MS, IDLE_MS, SILENCE_MS } from "../time-limits.ts";
 import { Backoff } from "./backoff.ts";
 import { Candidates } from "./candidates.ts";
@@ -39,10 +40,11 @@ interface Listeners {
 export class LockConnection {
   readonly #waiting = new WaitingCommands();
   readonly #client: UserClient;
+  readonly #clock: Clock;
   readonly #onAdoption: Listeners["onAdoption"];
   readonly #candidates: Candidates;
-  readonly #replicaBackoff = new Backoff(REFUSED_RETRY_MS);
-  readonly #searchBackoff = new Backoff(REFUSED_RETRY_MS, MAX_REFUSED_RETRY_MS);
+  readonly #replicaBackoff: Backoff;
+  readonly #searchBackoff: Backoff;
   #current: OwnConnection | undefined;
   /** Replaced connections, which may still answer. */
   #replaced: OwnConnection[] = [];
@@ -53,13 +55,16 @@ export class LockConnection {
   #search: Promise<void> | undefined;
   #cancelClose = (): void => {};
 
-  constructor(client: UserClient, { onAdoption, onClose }: Listeners) {
+  constructor(client: UserClient, clock: Clock, { onAdoption, onClose }: Listeners) {
     this.#client = client;
+    this.#clock = clock;
+    this.#replicaBackoff = new Backoff(clock, REFUSED_RETRY_MS);
+    this.#searchBackoff = new Backoff(clock, REFUSED_RETRY_MS, MAX_REFUSED_RETRY_MS);
     this.#onAdoption = onAdoption;
-    this.#candidates = new Candidates(client, {
+    this.#candidates = new Candidates(client, clock, {
       takesAnyConnection: () => !this.#current?.isReady || !this.#waiting.isEmpty,
       onOverdue: () => {
-        if (!this.#waiting.isEmpty || this.#isSilent(performance.now())) this.#connectIfDue();
+        if (!this.#waiting.isEmpty || this.#isSilent(clock.monotonicMs())) this.#connectIfDue();
       },
       onSuccess: (candidate) => this.#adopt(candidate),
       onFailure: (candidate) => this.#noteFailure(candidate),
@@ -101,7 +106,7 @@ export class LockConnection {
 
   /** Whether there is no connection, or only one that has stopped answering. */
   get isDown(): boolean {
-    return !this.#current?.isReady || this.#isSilent(performance.now());
+    return !this.#current?.isReady || this.#isSilent(this.#clock.monotonicMs());
   }
 
   /** Tries to replace a connection that is down, as a command would. */
@@ -124,7 +129,7 @@ export class LockConnection {
     if (this.#current?.isReady) this.#waiting.dispatchAll();
     if (drainMs && this.#isBusy) {
       this.#current?.drain();
-      this.#cancelClose = after(drainMs, () => this.#closeAll(cause));
+      this.#cancelClose = startBackgroundTimer(this.#clock, drainMs, () => this.#closeAll(cause));
     } else {
       this.#closeAll(cause);
     }
@@ -173,7 +178,7 @@ export class LockConnection {
     if (!this.#mayConnect() || this.#searchBackoff.isPausing) return;
     this.#searchBackoff.startPause();
     const trial = tryWrite(key, this.#client.keyPrefix);
-    this.#search = Promise.race([this.#candidates.start(trial), sleep(GRACE_MS)]);
+    this.#search = Promise.race([this.#candidates.start(trial), sleep(this.#clock, GRACE_MS)]);
     this.#search.then(() => {
       this.#search = undefined;
     });
@@ -200,7 +205,7 @@ export class LockConnection {
 
   /** Probes an idle connection. If that takes long, a new one races it for the waiting commands. */
   async #checkIdle(idle: OwnConnection, key: string): Promise<void> {
-    const cancelRace = after(GRACE_MS, () => this.#connectIfDue());
+    const cancelRace = startBackgroundTimer(this.#clock, GRACE_MS, () => this.#connectIfDue());
     await idle.probe(key);
     cancelRace();
     if (idle !== this.#current) return;
@@ -215,7 +220,7 @@ export class LockConnection {
   }
 
   #connectIfDue(): void {
-    if (this.#mayConnect()) this.#candidates.start(raceSilence(this.#current));
+    if (this.#mayConnect()) this.#candidates.start(raceSilence(this.#clock, this.#current));
   }
 
   #mayConnect(): boolean {
@@ -224,7 +229,7 @@ export class LockConnection {
     const delayMs = canFallBack(this.#client, this.#failureCause)
       ? REFUSED_LOGIN_RETRY_MS
       : RETRY_MS;
-    return performance.now() - this.#failedAttemptMs >= delayMs;
+    return this.#clock.monotonicMs() - this.#failedAttemptMs >= delayMs;
   }
 
   #adopt(candidate: OwnConnection): void {
@@ -236,7 +241,7 @@ export class LockConnection {
     this.#onAdoption(candidate, previous);
     this.#current = candidate;
     this.#forgetFailure();
-    this.#usedMs = performance.now();
+    this.#usedMs = this.#clock.monotonicMs();
     this.#waiting.dispatchAll();
   }
 

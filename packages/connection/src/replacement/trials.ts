@@ -1,3 +1,4 @@
+import type { Clock } from "@redlatch/core";
 import { nameTemporaryKey } from "../hash-slot.ts";
 import { TRY_WRITE } from "../lua/scripts.generated.ts";
 import type { OwnConnection } from "../own-connection.ts";
@@ -12,12 +13,12 @@ export type Trial = (candidate: OwnConnection) => Promise<boolean>;
  * A new connection passes if it answers, and the current one still has not answered its oldest command. A server that
  * only hung answers on both.
  */
-export function raceSilence(current: OwnConnection | undefined): Trial {
+export function raceSilence(clock: Clock, current: OwnConnection | undefined): Trial {
   const overdue = current?.watched;
   return async (candidate) => {
     if (!overdue) return false;
     await candidate.probe(overdue.key);
-    if (candidate.isReady) await sleep(GRACE_MS);
+    if (candidate.isReady) await sleep(clock, GRACE_MS);
     return overdue === current?.watched;
   };
 }

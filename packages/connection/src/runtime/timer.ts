@@ -1,12 +1,18 @@
-import { startTimer } from "@redlatch/core/internal";
+import type { Clock } from "@redlatch/core";
+import { systemClock } from "@redlatch/core/internal";
 
 /** Calls back after `ms`, without keeping the process alive. Returns a function that cancels the call. */
-export function after(ms: number, callback: () => void): () => void {
+export function startBackgroundTimer(clock: Clock, ms: number, callback: () => void): () => void {
   const isInBackground = true;
-  return startTimer(ms, callback, isInBackground);
+  return clock.after(ms, callback, isInBackground);
 }
 
-export const sleep = (ms: number): Promise<void> => new Promise((resolve) => after(ms, resolve));
+/** The same on the system's clock. */
+export const after = (ms: number, callback: () => void): (() => void) =>
+  startBackgroundTimer(systemClock, ms, callback);
+
+export const sleep = (clock: Clock, ms: number): Promise<void> =>
+  new Promise((resolve) => startBackgroundTimer(clock, ms, resolve));
 
 /** Returns a function that reads the milliseconds since now. Only the wall clock counts while a machine is suspended. */
 export function startStopwatch(): () => number {

@@ -1,4 +1,4 @@
-import type { Command } from "@redlatch/core";
+import type { Clock, Command } from "@redlatch/core";
 import {
   isAbstention,
   isLoading,
@@ -7,7 +7,7 @@ import {
   type ServerCheck,
 } from "@redlatch/core/internal";
 import type { KnownMaster } from "../driver.ts";
-import { after, sleep } from "../runtime/timer.ts";
+import { sleep, startBackgroundTimer } from "../runtime/timer.ts";
 import { GRACE_MS, POLL_MS } from "../time-limits.ts";
 import { evictionError, quarantineError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
@@ -30,7 +30,8 @@ const HOLDERS_FIRST_MS = 2_000;
  * acquisition again.
  */
 export class CheckedServer implements Contact {
-  readonly openedMs: number = performance.now();
+  readonly openedMs: number;
+  readonly #clock: Clock;
   readonly #servers: KnownServers;
   readonly #master: KnownMaster;
   readonly #history: ServerHistory;
@@ -47,6 +48,8 @@ export class CheckedServer implements Contact {
   #cancelRepeat: (() => void) | undefined;
 
   constructor(servers: KnownServers, master: KnownMaster) {
+    this.openedMs = servers.clock.monotonicMs();
+    this.#clock = servers.clock;
     this.#servers = servers;
     this.#master = master;
     this.#history = servers.add(master.address, this);
@@ -67,7 +70,7 @@ export class CheckedServer implements Contact {
 
   /** Ends this contact, because the driver may have reconnected to another server by itself. */
   noteHiddenReconnection(): void {
-    if (this.#readMs !== undefined) this.#doubtedMs = performance.now();
+    if (this.#readMs !== undefined) this.#doubtedMs = this.#clock.monotonicMs();
   }
 
   /** Notes that the server has answered a command. That counts only once a reading has said which server it is. */
@@ -80,7 +83,7 @@ export class CheckedServer implements Contact {
   readIfUnread(): Promise<void> | undefined {
     const { key } = this.#servers;
     if (key === undefined || this.#readMs !== undefined) return undefined;
-    return this.#mayAsk(performance.now()) ? this.#read(key) : Promise.resolve();
+    return this.#mayAsk(this.#clock.monotonicMs()) ? this.#read(key) : Promise.resolve();
   }
 
   /** Sends a command that has a check. */
@@ -102,7 +105,7 @@ export class CheckedServer implements Contact {
   }
 
   async #inspect(command: Command, key: string, check: ServerCheck): Promise<unknown> {
-    const isInDoubt = this.#chooseRestartOptions(check, performance.now()).length > 0;
+    const isInDoubt = this.#chooseRestartOptions(check, this.#clock.monotonicMs()).length > 0;
     const reading = isInDoubt ? this.#read(key) : undefined;
     const reply = await this.#master.send(command, key);
     if (reading) await this.#waitBriefly(reading);
@@ -113,7 +116,7 @@ export class CheckedServer implements Contact {
 
   async #askAboutLostKeys(command: Command, key: string, check: LostKeysCheck): Promise<unknown> {
     const wasReplaced = (): boolean =>
-      this.#history.replacedMs > performance.now() - check.grantedAgoMs();
+      this.#history.replacedMs > this.#clock.monotonicMs() - check.grantedAgoMs();
     let reading: Promise<void> | undefined;
     if (!wasReplaced()) {
       // A proxy can hide a restart, so new locks are in doubt, too, until this reading arrives.
@@ -163,7 +166,7 @@ export class CheckedServer implements Contact {
 
   #findAbstention(check: ServerCheck, eviction: Eviction | undefined): Error | undefined {
     if (eviction && isTooFull(eviction, check)) return evictionError(eviction);
-    const leftMs = this.#pauseLeftMs(check, performance.now());
+    const leftMs = this.#pauseLeftMs(check, this.#clock.monotonicMs());
     return leftMs > 0 ? quarantineError(Math.ceil(leftMs), this.#history.noticedMs) : undefined;
   }
 
@@ -175,7 +178,7 @@ export class CheckedServer implements Contact {
 
   /** Starts a reading, unless one is in flight that is younger than `maxAgeMs`. Rejects if the server cannot answer. */
   #read(key: string, maxAgeMs = Infinity): Promise<void> {
-    if (this.#reading && performance.now() - this.#askedMs < maxAgeMs) return this.#reading;
+    if (this.#reading && this.#clock.monotonicMs() - this.#askedMs < maxAgeMs) return this.#reading;
     const reading = this.#readAndNote(this.#servers.key ?? key);
     const end = (): void => {
       if (this.#reading === reading) this.#reading = undefined;
@@ -192,18 +195,18 @@ export class CheckedServer implements Contact {
   #followLoading(): void {
     this.#history.noteLoading();
     this.#cancelRepeat?.();
-    this.#cancelRepeat = after(POLL_MS, () => {
+    this.#cancelRepeat = startBackgroundTimer(this.#clock, POLL_MS, () => {
       if (this.endedMs === Infinity) this.readIfUnread();
     });
   }
 
   async #readAndNote(key: string): Promise<void> {
-    const sentMs = performance.now();
+    const sentMs = this.#clock.monotonicMs();
     this.#askedMs = sentMs;
     const reading = await this.#readUnlessRefused(key);
     // A faster reading may have chosen another shard as the checked one.
     if (this.#mayLeadToOtherShard(key)) return;
-    this.#readMs = performance.now();
+    this.#readMs = this.#clock.monotonicMs();
     this.#isRefused = !reading;
     this.#eviction = reading?.eviction;
     this.#servers.noteReading(this.#history, this, key, reading ?? {});
@@ -211,7 +214,7 @@ export class CheckedServer implements Contact {
   }
 
   #readUnlessRefused(key: string): Promise<Reading | undefined> {
-    return readServer(this.#master, key).catch((error) => {
+    return readServer(this.#master, key, this.#clock).catch((error) => {
       const isUnreadNode = this.#servers.key === undefined && !this.#master.isLost?.();
       if (!isRefusal(error, { isUnreadNode })) throw error;
       return undefined;
@@ -220,8 +223,8 @@ export class CheckedServer implements Contact {
 
   /** Waits for a reading until it is overdue, because it may have gone to a shard that is down. */
   #waitBriefly(reading: Promise<void>): Promise<void> {
-    const leftMs = Math.max(0, this.#askedMs + GRACE_MS - performance.now());
-    return Promise.race([reading.catch(() => {}), sleep(leftMs)]);
+    const leftMs = Math.max(0, this.#askedMs + GRACE_MS - this.#clock.monotonicMs());
+    return Promise.race([reading.catch(() => {}), sleep(this.#clock, leftMs)]);
   }
 
   /**
@@ -235,12 +238,12 @@ export class CheckedServer implements Contact {
     comparedRun: Run | undefined,
   ): Promise<Error | undefined> {
     let reading: Promise<void> | undefined;
-    if (this.#isOutdated(performance.now())) {
+    if (this.#isOutdated(this.#clock.monotonicMs())) {
       // The lock's server has just answered. An earlier reading may be stuck, or may have failed before that.
       reading = this.#read(key, GRACE_MS).catch(() => this.#read(key, GRACE_MS));
       await this.#waitBriefly(reading);
     }
-    if (!this.#isOutdated(performance.now())) {
+    if (!this.#isOutdated(this.#clock.monotonicMs())) {
       this.#history.noteReady();
       const abstention = this.#findAbstention(check, this.#eviction);
       // If the script has missed a run that is still there, it ran on another shard.

@@ -1,4 +1,5 @@
-import { LinkedList, type ReplacementListener } from "@redlatch/core/internal";
+import type { Clock } from "@redlatch/core";
+import { LinkedList, type ReplacementListener, systemClock } from "@redlatch/core/internal";
 import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
@@ -11,11 +12,17 @@ type Listener = (addresses: readonly (string | undefined)[]) => void;
 
 /** The servers of one node. Only a Cluster has several, by their addresses. They outlive the node's connections. */
 export class KnownServers {
+  /** All times of the server check are those of its monotonic clock. */
+  readonly clock: Clock;
   readonly #histories = new Map<string | undefined, ServerHistory>();
   readonly #listeners = new LinkedList<Listener>();
   #key: string | undefined;
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
+
+  constructor(clock: Clock = systemClock) {
+    this.clock = clock;
+  }
 
   /** The key of the first reading that has named a run. A proxy chooses the checked server by it. */
   get key(): string | undefined {
@@ -57,7 +64,7 @@ export class KnownServers {
 
   /** Adds a connection to the history of its address, and returns that. */
   add(address: string | undefined, contact: Contact): ServerHistory {
-    const history = this.#histories.get(address) ?? new ServerHistory(address);
+    const history = this.#histories.get(address) ?? new ServerHistory(address, this.clock);
     history.add(contact);
     this.#histories.set(address, history);
     for (const other of this.#listOthers(history)) if (other.isOver) this.#delete(other);
@@ -105,7 +112,8 @@ export class KnownServers {
   #followFailover(successor: ServerHistory, { formerMasterId }: Run): readonly ServerHistory[] {
     const others = this.#listOthers(successor);
     const former = others.find(({ run }) => run?.replicationId === formerMasterId);
-    const formers = former ? [former] : others.filter(mayBeReplaced);
+    const nowMs = this.clock.monotonicMs();
+    const formers = former ? [former] : others.filter((other) => mayBeReplaced(other, nowMs));
     for (const other of formers) successor.noteSuccession(other);
     if (former) this.#delete(former);
     return formers;
@@ -125,5 +133,5 @@ export class KnownServers {
  * A master gets another replication ID with its first replica, so its successor may name an ID that was never read. Such
  * a master counts as replaced if its connection is lost or silent.
  */
-const mayBeReplaced = ({ run, endedMs }: ServerHistory): boolean =>
-  !run?.hasBacklog && performance.now() - endedMs > GRACE_MS;
+const mayBeReplaced = ({ run, endedMs }: ServerHistory, nowMs: number): boolean =>
+  !run?.hasBacklog && nowMs - endedMs > GRACE_MS;

@@ -1,3 +1,4 @@
+import type { Clock } from "@redlatch/core";
 import { NODES_READ_SERVER, replyText } from "@redlatch/core/internal";
 import type { KnownMaster } from "../driver.ts";
 
@@ -5,7 +6,7 @@ import type { KnownMaster } from "../driver.ts";
 export interface Run {
   readonly id: string;
   readonly isInCluster: boolean;
-  /** The server has started between these times, by `performance.now()`. */
+  /** The server has started between these times, by the monotonic clock. */
   readonly earliestStartMs: number;
   readonly latestStartMs: number;
   /** False if it is known to have started without data, so that it was ready immediately. */
@@ -47,19 +48,21 @@ export const NEVER_PROMOTED = "second_repl_offset:-1";
 export async function readServer(
   master: Pick<KnownMaster, "address" | "send">,
   key: string,
+  clock: Clock,
 ): Promise<Reading> {
   // A proxy needs a key to choose its server. The master of a Cluster might redirect one.
   const isInCluster = master.address !== undefined;
   const keys = isInCluster ? [] : [key];
-  const sentMs = performance.now();
+  const sentMs = clock.monotonicMs();
   const reply = await master.send(["EVAL", NODES_READ_SERVER.lua, `${keys.length}`, ...keys], key);
   const info = replyText(reply ?? "");
   const policy = readField(info, "maxmemory_policy");
   const risk = Number(readField(info, "eviction_risk"));
-  return { run: parseRun(info, sentMs), eviction: policy ? { policy, risk } : undefined, info };
+  const run = parseRun(info, sentMs, clock.monotonicMs());
+  return { run, eviction: policy ? { policy, risk } : undefined, info };
 }
 
-function parseRun(info: string, sentMs: number): Run | undefined {
+function parseRun(info: string, sentMs: number, answeredMs: number): Run | undefined {
   const id = readField(info, "run_id");
   const uptimeMs = Number(readField(info, "uptime_in_seconds")) * 1_000;
   if (!id || Number.isNaN(uptimeMs)) return undefined;
@@ -69,7 +72,7 @@ function parseRun(info: string, sentMs: number): Run | undefined {
     isInCluster: readField(info, "(?:redis|server)_mode") === "cluster",
     // The uptime counts the changes of the clock's second, so it can be wrong by a second either way.
     earliestStartMs: sentMs - uptimeMs - 1_000,
-    latestStartMs: performance.now() - Math.max(0, uptimeMs - 1_000),
+    latestStartMs: answeredMs - Math.max(0, uptimeMs - 1_000),
     mayHaveLoaded: !hasStartedEmpty(info),
     hasAof: readField(info, "aof_enabled") === "1",
     hasLoadedAof: hasLoadedAof(info),

@@ -2,7 +2,7 @@ import { isReplica } from "@redlatch/core/internal";
 import type { UserClient } from "../driver.ts";
 import { canFallBack } from "../fallback.ts";
 import type { LockConnection } from "../replacement/lock-connection.ts";
-import { after } from "../runtime/timer.ts";
+import { startBackgroundTimer } from "../runtime/timer.ts";
 import { POLL_MS } from "../time-limits.ts";
 import type { KnownServers } from "./known-servers.ts";
 import type { ServerChecks } from "./server-checks.ts";
@@ -37,7 +37,7 @@ export class Reconnector {
     if (this.#isRunning || !this.#isNeeded) return;
     this.#isRunning = true;
     // The connection may be closing because its client is, which the driver reports a moment later.
-    after(0, () => this.#poll());
+    startBackgroundTimer(this.#servers.clock, 0, () => this.#poll());
   }
 
   get #isNeeded(): boolean {
@@ -49,7 +49,7 @@ export class Reconnector {
 
   #poll(): void {
     this.#isRunning = this.#isNeeded && this.#tryServer() === "in doubt";
-    if (this.#isRunning) after(POLL_MS, () => this.#poll());
+    if (this.#isRunning) startBackgroundTimer(this.#servers.clock, POLL_MS, () => this.#poll());
   }
 
   #tryServer(): "known" | "in doubt" {

@@ -82,7 +82,7 @@ export class ServerChecks {
     if (!cluster.findMaster) return cluster.send(command, key);
     return runOnMaster(cluster, key, async (master) => {
       const server = this.#findMaster(master);
-      const sentMs = performance.now();
+      const sentMs = this.#servers.clock.monotonicMs();
       try {
         const reply = await server.send(command, key, check, sentMs);
         server.noteAnswer(key, sentMs);

@@ -1,7 +1,8 @@
+import type { Clock } from "@redlatch/core";
 import { MAX_PAUSE_MS, type ServerCheck } from "@redlatch/core/internal";
 import type { Run } from "./reading.ts";
 
-/** When a connection has shown that its server runs. Times are those of `performance.now()`. */
+/** When a connection has shown that its server runs. */
 export interface Contact {
   readonly openedMs: number;
   readonly answeredMs: number;
@@ -31,6 +32,7 @@ const hasLedToServer = ({ openedMs, endedMs }: Contact): boolean =>
 export class ServerHistory {
   /** Undefined outside a Cluster. */
   readonly address: string | undefined;
+  readonly #clock: Clock;
   /** The run that was read last, the connection that has read it, and when. */
   #known: { readonly run: Run; readonly contact: Contact; readonly readMs: number } | undefined;
   /** The connections since then. They may have led to that run or to a later one. */
@@ -48,8 +50,9 @@ export class ServerHistory {
   #isClosed = false;
   #wasReadable = true;
 
-  constructor(address: string | undefined) {
+  constructor(address: string | undefined, clock: Clock) {
     this.address = address;
+    this.#clock = clock;
   }
 
   get run(): Run | undefined {
@@ -83,7 +86,7 @@ export class ServerHistory {
 
   /** Whether all its connections have ended so long ago that no holder is likely to ask about them. */
   get isOver(): boolean {
-    const oldestMs = performance.now() - REMEMBER_MS;
+    const oldestMs = this.#clock.monotonicMs() - REMEMBER_MS;
     const contacts = this.#known ? [this.#known.contact, ...this.#unread] : this.#unread;
     return contacts.every(({ endedMs }) => endedMs < oldestMs);
   }
@@ -111,7 +114,7 @@ export class ServerHistory {
   }
 
   add(contact: Contact): void {
-    const oldestMs = performance.now() - MAX_PAUSE_MS;
+    const oldestMs = this.#clock.monotonicMs() - MAX_PAUSE_MS;
     // However long ago it has ended, the first one can show that a server ran before the present one.
     const first = this.#unread.find(hasLedToServer);
     const kept = this.#unread.filter((other) => other === first || other.endedMs > oldestMs);
@@ -120,7 +123,7 @@ export class ServerHistory {
 
   /** Whether the next reading of `contact` could show a change. */
   mayHaveChanged(contact: Contact): boolean {
-    return this.#listEarlier(contact, performance.now()).length > 0;
+    return this.#listEarlier(contact, this.#clock.monotonicMs()).length > 0;
   }
 
   /** Whether a server behind the same connection runs beside the known one, and has not just taken its place. */
@@ -131,7 +134,7 @@ export class ServerHistory {
       formerMasterId !== undefined &&
       (!known?.hasBacklog || formerMasterId === known.replicationId);
     const mayBeRestart =
-      latestStartMs > Math.max(this.answeredMs, performance.now() - MAX_PAUSE_MS);
+      latestStartMs > Math.max(this.answeredMs, this.#clock.monotonicMs() - MAX_PAUSE_MS);
     return id !== known?.id && !mayBeSuccessor && !mayBeRestart;
   }
 
@@ -142,11 +145,14 @@ export class ServerHistory {
 
   /** Notes that the known run has executed a script with keys, so that a Cluster's master needs no more time to start. */
   noteReady(): void {
-    this.#readyMs = Math.min(this.#readyMs, Math.max(performance.now(), this.#earliestReadyMs));
+    this.#readyMs = Math.min(
+      this.#readyMs,
+      Math.max(this.#clock.monotonicMs(), this.#earliestReadyMs),
+    );
   }
 
   noteLoading(): void {
-    this.#loadingMs = performance.now();
+    this.#loadingMs = this.#clock.monotonicMs();
   }
 
   /** Notes the run that `contact` has read, and the change if it is another one. */
@@ -154,28 +160,28 @@ export class ServerHistory {
     // A replaced connection may still answer.
     if (this.#known && contact.openedMs < this.#known.contact.openedMs) return;
     if (run.id !== this.run?.id) this.#noteOtherRun(run, contact);
-    this.#known = { run, contact, readMs: performance.now() };
+    this.#known = { run, contact, readMs: this.#clock.monotonicMs() };
     this.#unread = this.#unread.filter(({ openedMs }) => openedMs > contact.openedMs);
   }
 
   /** Notes that the known run has taken the place of the one that `former` knows. */
   noteSuccession(former: ServerHistory): void {
-    this.#noticedMs = performance.now();
+    this.#noticedMs = this.#clock.monotonicMs();
     this.#noteFailover(former);
-    this.#replacedMs = this.#known?.contact.openedMs ?? performance.now();
+    this.#replacedMs = this.#known?.contact.openedMs ?? this.#clock.monotonicMs();
   }
 
   #noteOtherRun(run: Run, contact: Contact): void {
     const known = this.#known;
     const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
     if (ends.length === 0) return;
-    this.#noticedMs = performance.now();
+    this.#noticedMs = this.#clock.monotonicMs();
     // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
     // an idle connection to a dead or demoted master may have lasted until now.
     const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
     const hasKeptLocks = this.#hasLoadedKnownRun(run);
     if (!hasKeptLocks) this.#noteChange(restartMs, restartMs);
-    const loadedMs = Math.min(performance.now(), this.#estimateLoadedMs(run));
+    const loadedMs = Math.min(this.#clock.monotonicMs(), this.#estimateLoadedMs(run));
     this.#readyMs = this.address === undefined ? loadedMs : loadedMs + CLUSTER_START_MS;
     this.#earliestReadyMs = Math.max(run.latestStartMs, this.#loadingMs) + CLUSTER_START_MS;
     if (!known) return;
@@ -188,7 +194,7 @@ export class ServerHistory {
     if (!hasKeptLocks && restartMs <= this.answeredMs) this.#noteFailover(this);
     // If a proxy has hidden a failover, any earlier grant may have come from the old master. So a holder puts this loss
     // down to the failover, even if its key was deleted afterwards.
-    this.#replacedMs = isSameConnection ? performance.now() : contact.openedMs;
+    this.#replacedMs = isSameConnection ? this.#clock.monotonicMs() : contact.openedMs;
   }
 
   /**
@@ -217,7 +223,7 @@ export class ServerHistory {
   #noteFailover({ answeredMs, endedMs }: ServerHistory): void {
     this.#noteChange(
       answeredMs,
-      Math.min(endedMs, answeredMs + LONGEST_SLEEP_MS, performance.now()),
+      Math.min(endedMs, answeredMs + LONGEST_SLEEP_MS, this.#clock.monotonicMs()),
     );
   }
 
