@@ -253,6 +253,7 @@ export class CheckedServer implements Contact {
     const shard = await this.#readOtherShard(key, reading);
     if (shard) return this.#findAbstention(check, shard.eviction);
     await reading;
+    this.#history.noteReady();
     return this.#findAbstention(check, this.#eviction);
   }
 

@@ -210,10 +210,12 @@ export class ServerHistory {
   }
 
   /** A server does not say when it has finished loading, and its uptime includes that time. */
-  #estimateLoadedMs({ latestStartMs, mayHaveLoaded }: Run): number {
-    const unreadyMs = Math.max(latestStartMs, this.#loadingMs);
-    const hasLoaded = mayHaveLoaded || this.#loadingMs > (this.#known?.readMs ?? -Infinity);
-    return hasLoaded ? unreadyMs + UNSEEN_LOADING_MS : unreadyMs;
+  #estimateLoadedMs({ earliestStartMs, latestStartMs, mayHaveLoaded }: Run): number {
+    // An earlier loading was that of another run.
+    const wasLoading =
+      this.#loadingMs > Math.max(earliestStartMs, this.#known?.readMs ?? -Infinity);
+    if (wasLoading) return Math.max(latestStartMs, this.#loadingMs) + UNSEEN_LOADING_MS;
+    return mayHaveLoaded ? latestStartMs + UNSEEN_LOADING_MS : latestStartMs;
   }
 
   /**
