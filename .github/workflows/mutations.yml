@@ -5,10 +5,12 @@ name: mutations
 on:
   pull_request:
     paths:
+      - packages/connection/**
       - packages/core/**
       - packages/testing/**
       - tests/core-tests/test/mutations/**
       - tests/core-tests/tools/mutations/**
+      - tests/core-tests/tools/server-check/**
       - tests/core-tests/tools/simulation/**
       - .github/workflows/mutations.yml
 

@@ -1,25 +1,33 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { Sources } from "../../tools/mutations/build.ts";
 import { findDefinitions } from "../../tools/mutations/definitions.ts";
-import { type CoreSource, type Mutation, mutate } from "../../tools/mutations/mutation.ts";
+import {
+  findPackage,
+  type Mutation,
+  mutate,
+  type Package,
+  type PackageSource,
+} from "../../tools/mutations/mutation.ts";
 import { MUTATIONS } from "../../tools/mutations/mutations.ts";
 
-describe("the core's source", () => {
-  let core: CoreSource;
+describe("the source", () => {
+  let originals: Record<Package, PackageSource>;
   beforeAll(async () => {
-    core = await new Sources(new URL("../../../../packages/", import.meta.url)).core();
+    const sources = new Sources(new URL("../../../../packages/", import.meta.url));
+    originals = { core: await sources.read("core"), connection: await sources.read("connection") };
   });
 
   for (const mutation of MUTATIONS) {
-    it(`the core's source has exactly one place for the mutation ${mutation.name}`, () => {
-      const { file, text } = mutate(mutation, core);
-      expect(text).not.toBe(core.files.get(file));
+    it(`the source has exactly one place for the mutation ${mutation.name}`, () => {
+      const original = originals[findPackage(mutation)];
+      const { file, text } = mutate(mutation, original);
+      expect(text).not.toBe(original.files.get(file));
     });
   }
 });
 
 describe("a mutation", () => {
-  const source = (text: string): CoreSource => ({
+  const source = (text: string): PackageSource => ({
     files: new Map([["lock.ts", text]]),
     definitions: findDefinitions("lock.ts", text),
   });
@@ -40,7 +48,7 @@ describe("a mutation", () => {
 
   it("a mutation requires that equal names in its anchor stand for the same thing", () => {
     const other = "class Lock { take() { if (isFree(a, now)) this.#set(b); } }";
-    expect(() => mutate(mutation, source(other))).toThrow("occurs 0 times in the core's Lock.take");
+    expect(() => mutate(mutation, source(other))).toThrow("occurs 0 times in Lock.take");
   });
 
   it("a mutation says so if its anchor is not unique", () => {

@@ -1,5 +1,5 @@
 /*
- * Anchors say where a mutation changes the core: in which function, and what the code there looks like. They survive
+ * Anchors say where a mutation changes the source: in which function, and what the code there looks like. They survive
  * new names, formatting and files.
  */
 

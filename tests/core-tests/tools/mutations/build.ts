@@ -5,13 +5,20 @@ import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { generateModule, MODULE_NAME } from "../../../../scripts/lua.mjs";
 import { findDefinitions } from "./definitions.ts";
-import { type ChangedFile, type CoreSource, type Mutation, mutate } from "./mutation.ts";
+import {
+  type ChangedFile,
+  findPackage,
+  type Mutation,
+  mutate,
+  type Package,
+  type PackageSource,
+} from "./mutation.ts";
 
 /** Programs for the workers, in a separate folder. */
 export interface Programs {
   /** The worker, with the simulator and the unchanged core. */
   readonly worker: string;
-  /** The core without one rule, in the order of the mutations. */
+  /** The core or the server check without one rule, in the order of the mutations. */
   readonly cores: readonly string[];
   remove(): Promise<void>;
 }
@@ -29,9 +36,9 @@ export class Sources {
     return fileURLToPath(new URL(file, this.#packages));
   }
 
-  /** Reads all source files of the core. */
-  async core(): Promise<CoreSource> {
-    const root = this.path("core/src/");
+  /** Reads all source files of a package. */
+  async read(name: Package): Promise<PackageSource> {
+    const root = this.path(`${name}/src/`);
     const names = (await readdir(root, { recursive: true })).filter(
       (name) => /\.(ts|lua)$/.test(name) && !name.endsWith(MODULE_NAME),
     );
@@ -45,7 +52,7 @@ export class Sources {
 }
 
 /**
- * Builds the simulator, and a changed copy of the core for each mutation. The sources stay as they are.
+ * Builds the simulator, and a changed copy of a package for each mutation. The sources stay as they are.
  *
  * @throws Error if an anchor is not found.
  */
@@ -67,6 +74,7 @@ export async function buildPrograms(
       target: "node26",
       logLevel: "error",
       alias: {
+        "@redlatch/core/internal": sources.path("core/src/internal.ts"),
         "@redlatch/core": sources.path("core/src/index.ts"),
         "@redlatch/testing/simulator": sources.path("testing/src/simulator/index.ts"),
         "@redlatch/testing": sources.path("testing/src/index.ts"),
@@ -75,12 +83,17 @@ export async function buildPrograms(
     return outfile;
   };
   try {
-    const core = await sources.core();
+    const originals = {
+      core: await sources.read("core"),
+      connection: await sources.read("connection"),
+    };
     const [worker, ...cores] = await Promise.all([
       bundle("worker", "../tests/core-tests/tools/mutations/worker.ts"),
-      ...mutations.map((mutation, index) =>
-        bundle(`core-${index}`, "core/src/index.ts", [patching(mutation, core, sources)]),
-      ),
+      ...mutations.map((mutation, index) => {
+        const name = findPackage(mutation);
+        const plugin = patching(mutation, originals[name], sources);
+        return bundle(`${name}-${index}`, `${name}/src/index.ts`, [plugin]);
+      }),
     ]);
     return { worker, cores, remove };
   } catch (error) {
@@ -90,7 +103,7 @@ export async function buildPrograms(
 }
 
 /** Returns the module of the scripts, as it is generated with a changed Lua file. */
-function regenerate({ files }: CoreSource, changed: ChangedFile): ChangedFile {
+function regenerate({ files }: PackageSource, changed: ChangedFile): ChangedFile {
   const luaFiles = [...new Map(files).set(changed.file, changed.text)]
     .filter(([file]) => file.endsWith(".lua"))
     .map(([file, text]) => [file.slice("lua/".length), text] as const);
@@ -98,10 +111,10 @@ function regenerate({ files }: CoreSource, changed: ChangedFile): ChangedFile {
 }
 
 /** An esbuild plugin that switches the rule off in the mutation's file. */
-function patching(mutation: Mutation, core: CoreSource, sources: Sources): Plugin {
-  const changed = mutate(mutation, core);
-  const { file, text } = changed.file.endsWith(".lua") ? regenerate(core, changed) : changed;
-  const path = sources.path(`core/src/${file}`);
+function patching(mutation: Mutation, original: PackageSource, sources: Sources): Plugin {
+  const changed = mutate(mutation, original);
+  const { file, text } = changed.file.endsWith(".lua") ? regenerate(original, changed) : changed;
+  const path = sources.path(`${findPackage(mutation)}/src/${file}`);
   return {
     name: "mutation",
     setup({ onLoad }) {

@@ -1,10 +1,10 @@
 import ts from "typescript";
 
-/** A function, method or constant of the core. */
+/** A function, method or constant. */
 export interface Definition {
   /** Its name in mutations, such as `attempt` or `Claim.release`. */
   readonly name: string;
-  /** Its path in packages/core/src. */
+  /** Its path in its package's folder `src`. */
   readonly file: string;
   readonly start: number;
   readonly end: number;

@@ -3,13 +3,13 @@ import type { World } from "../simulation/worlds.ts";
 
 /** A job for a worker: simulate these seeds until one violates one of the invariants. */
 export interface Job {
-  /** The file of the changed core. Undefined for the unchanged one. */
+  /** The file of the changed core, or of the changed server check. Undefined for the unchanged one. */
   readonly core: string | undefined;
   /** The invariants that count. Undefined if all of them do. */
   readonly invariants: readonly string[] | undefined;
   readonly seeds: readonly number[];
   readonly conditions?: Partial<SimulationOptions | SharedLockSimulationOptions> | undefined;
-  readonly world?: World | "once" | undefined;
+  readonly world?: World | "server-check" | undefined;
 }
 
 /** A seed that violated an invariant. */

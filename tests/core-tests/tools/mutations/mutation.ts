@@ -3,17 +3,17 @@ import type { World } from "../simulation/worlds.ts";
 import { filledIn, toPattern } from "./anchor.ts";
 import type { Definition } from "./definitions.ts";
 
-/** A rule of the algorithm, and a change of the core's source that switches it off. */
+/** A rule of the algorithm, and a change of the source that switches it off. */
 export interface Mutation {
   /** What is switched off. Completes the sentence "dies without …". */
   readonly name: string;
   /** The invariants that depend on the rule. One of them has to be violated. */
   readonly violates: readonly string[];
   /** Which simulation shows the rule. By default the one of locks. */
-  readonly world?: World | "once";
+  readonly world?: World | "server-check";
   /** For a rule that few seeds reach: what makes its case frequent. */
   readonly conditions?: Partial<SimulationOptions | SharedLockSimulationOptions>;
-  /** The function, constant or method (`Class.method`) of the core that is changed, or the path of a Lua file. */
+  /** The function, constant or method (`Class.method`) that is changed, or the path of a Lua file. */
   readonly where: string;
   /**
    * Code that occurs there exactly once. White space does not matter, and `$name` matches any name, so that the anchor
@@ -24,14 +24,20 @@ export interface Mutation {
   readonly replacement: string;
 }
 
-/** The source of the core. */
-export interface CoreSource {
-  /** The texts of the files, by their paths in packages/core/src. */
+export type Package = "core" | "connection";
+
+/** The package whose source a mutation changes. */
+export const findPackage = ({ world }: Mutation): Package =>
+  world === "server-check" ? "connection" : "core";
+
+/** The source of a package. */
+export interface PackageSource {
+  /** The texts of the files, by their paths in its folder `src`. */
   readonly files: ReadonlyMap<string, string>;
   readonly definitions: readonly Definition[];
 }
 
-/** A file of the core with another text. */
+/** A file with another text. */
 export interface ChangedFile {
   readonly file: string;
   readonly text: string;
@@ -40,11 +46,11 @@ export interface ChangedFile {
 /**
  * Switches off a rule. Returns the file that has changed.
  *
- * @throws Error if the anchor does not occur exactly once. The core has changed then, and the mutation has to follow.
+ * @throws Error if the anchor does not occur exactly once. The code has changed then, and the mutation has to follow.
  */
 export function mutate(
   { name, where, anchor, replacement }: Mutation,
-  { files, definitions }: CoreSource,
+  { files, definitions }: PackageSource,
 ): ChangedFile {
   const pattern = toPattern(anchor);
   const found = definitions
@@ -60,6 +66,6 @@ export function mutate(
   const [changed] = found;
   if (changed && found.length === 1) return changed;
   throw new Error(
-    `mutation "${name}": its anchor occurs ${found.length} times in the core's ${where}, not once:\n${anchor}`,
+    `mutation "${name}": its anchor occurs ${found.length} times in ${where}, not once:\n${anchor}`,
   );
 }

@@ -8,6 +8,7 @@ import { LOSING } from "./rules/losing.ts";
 import { LOST_KEYS } from "./rules/lost-keys.ts";
 import { RESTART_GUARD } from "./rules/restart-guard.ts";
 import { RESULTS } from "./rules/results.ts";
+import { SERVER_CHECK } from "./rules/server-check.ts";
 import { SHARING } from "./rules/sharing.ts";
 import { WAITING } from "./rules/waiting.ts";
 
@@ -22,6 +23,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...LOST_KEYS,
   ...RESTART_GUARD,
   ...RESULTS,
+  ...SERVER_CHECK,
   ...SHARING,
   ...WAITING,
 ];

@@ -1,8 +1,10 @@
 import { setImmediate } from "node:timers/promises";
 import { parentPort } from "node:worker_threads";
-import { simulateOnce } from "../simulation/simulate-once.ts";
+import { simulateServerCheck } from "../server-check/simulate.ts";
 import { WORLDS } from "../simulation/worlds.ts";
 import type { Job, Kill, Outcome } from "./job.ts";
+
+const SIMULATIONS = { ...WORLDS, "server-check": simulateServerCheck };
 
 /** Runs in a worker thread: simulates seeds with a build of the core, until one violates an invariant. */
 async function run({
@@ -17,7 +19,7 @@ async function run({
   let kill: Kill | undefined;
   let acquisitions = 0;
   for (const seed of seeds) {
-    const result = await { ...WORLDS, once: simulateOnce }[world]({
+    const result = await SIMULATIONS[world]({
       ...build,
       ...conditions,
       seed,

@@ -1,0 +1,28 @@
+import { expect, it } from "vitest";
+import { simulateServerCheck } from "../../tools/server-check/simulate.ts";
+
+const SEEDS = Number(process.env["REDLATCH_SERVER_CHECK_SEEDS"] ?? 150);
+
+it("under random restarts, failovers, loading and late readings, a pause is never missing and never too long, and holders hear of a new server in time", async () => {
+  const violations: string[] = [];
+  const pausedAfter = new Set<string>();
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const result = await simulateServerCheck({ seed });
+    const [first] = result.violations;
+    if (first) violations.push(`seed ${seed}, ${first.invariant}: ${first.message}`);
+    for (const { atMs, shard } of result.histories.flatMap(({ pauses }) => pauses)) {
+      const run = result.runs.findLast((run) => run.shard === shard && run.reachableMs <= atMs);
+      pausedAfter.add(`${run?.source}, ${run?.address ? "in" : "outside"} a Cluster`);
+    }
+  }
+  expect(violations).toEqual([]);
+  // Each of the four sources of a server's data, in and outside a Cluster.
+  expect(pausedAfter.size).toBe(8);
+});
+
+it("a simulation of the server check depends only on its seed", async () => {
+  const listPauses = async (seed: number) =>
+    (await simulateServerCheck({ seed })).histories.flatMap(({ pauses }) => pauses);
+  expect(await listPauses(3)).toEqual(await listPauses(3));
+  expect(await listPauses(3)).not.toEqual(await listPauses(6));
+});

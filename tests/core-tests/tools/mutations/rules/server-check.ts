@@ -1,0 +1,203 @@
+import type { Mutation } from "../mutation.ts";
+
+const RULES: readonly Mutation[] = [
+  {
+    // A lock that is sent beside a reading must not be granted by another run.
+    name: "the run that a lock expects until the reading",
+    violates: ["expiry", "holders first"],
+    where: "KnownServers.chooseRestartOptions",
+    anchor: 'return ["expects", $ids.map(',
+    replacement: "return [] ?? [$ids.map(",
+  },
+  {
+    // A process that has never read its server cannot name a run to expect.
+    name: "the doubt about a server that was never read",
+    violates: ["expiry", "holders first"],
+    where: "KnownServers.chooseRestartOptions",
+    anchor: 'return ["abstains", "1"];',
+    replacement: "return [];",
+  },
+  {
+    // In a Cluster, the successor of a master has an address without a history.
+    name: "the doubt about a promoted master of a Cluster",
+    violates: ["expiry"],
+    where: "KnownServers.chooseRestartOptions",
+    anchor: '? ["expects", NEVER_PROMOTED] : []',
+    replacement: "? [] : []",
+  },
+  {
+    // Only its replication ID connects a promoted master with the one that it replaces.
+    name: "the search for the former master in a Cluster",
+    violates: ["expiry"],
+    where: "KnownServers.#followFailover",
+    anchor: "$successor.noteSuccession($other);",
+    replacement: ";",
+  },
+  {
+    // The locks that a server has forgotten need time to expire.
+    name: "the pause after a restart",
+    violates: ["expiry"],
+    where: "ServerHistory.#noteOtherRun",
+    anchor: "this.#noteChange($restartMs, $restartMs);",
+    replacement: ";",
+  },
+  {
+    // A promoted replica is older than the last answer, so its start says nothing.
+    name: "the pause after a failover",
+    violates: ["expiry"],
+    where: "ServerHistory.#noteOtherRun",
+    anchor: "this.#noteFailover(this);",
+    replacement: ";",
+  },
+  {
+    // A failover counts from the last answer, not from the last reading.
+    name: "the answers between readings",
+    violates: ["expiry"],
+    where: "ServerChecks.add",
+    anchor: "this.#noteAnswer($connection, $key, $sentMs)",
+    replacement: "{}",
+  },
+  {
+    // A call may have slept while the holder extended its lock on the old master.
+    name: "the later pause of a call that was waiting",
+    violates: ["expiry"],
+    where: "ServerHistory.findChangeMs",
+    anchor: "? this.#latestChangeMs :",
+    replacement: "? this.#changedMs :",
+  },
+  {
+    // A call that begins after a failover has missed no extension.
+    name: "the shorter pause of a new call",
+    violates: ["needless pause"],
+    where: "ServerHistory.findChangeMs",
+    anchor: "this.#latestChangeMs : this.#changedMs",
+    replacement: "this.#latestChangeMs : this.#latestChangeMs",
+  },
+  {
+    // An idle connection to a dead master may last for hours.
+    name: "the limit of a waiting call's sleep",
+    violates: ["needless pause"],
+    where: "ServerHistory.#noteFailover",
+    anchor: "+ LONGEST_SLEEP_MS",
+    replacement: "+ Infinity",
+  },
+  {
+    // A connection shows that a server ran, even if no lock has used it.
+    name: "the connections before the first lock",
+    violates: ["expiry"],
+    where: "ServerHistory.#listEarlier",
+    anchor: "...$unread] : $unread;",
+    replacement: "...$unread] : [];",
+  },
+  {
+    // A connection that began after the start of a run has led to that run.
+    name: "the comparison of a connection with the uptime",
+    violates: ["needless pause"],
+    where: "ServerHistory.#listEarlier",
+    anchor: "&& $contact.openedMs < $beforeMs",
+    replacement: "",
+  },
+  {
+    // The outage is part of the pause.
+    name: "the outage as a part of the pause",
+    violates: ["needless pause"],
+    where: "ServerHistory.#noteOtherRun",
+    anchor: "Math.min($run.latestStartMs, Math.max(...$ends))",
+    replacement: "$run.latestStartMs",
+  },
+  {
+    // A server that has loaded its append-only file has kept its locks.
+    name: "the shorter pause after a restart from the append-only file",
+    violates: ["needless pause"],
+    where: "ServerHistory.#hasLoadedKnownRun",
+    anchor: "=== true &&",
+    replacement: "=== true && false &&",
+  },
+  {
+    // A server can write an append-only file, and still have started without one.
+    name: "the proof that the append-only file was loaded",
+    violates: ["expiry"],
+    where: "ServerHistory.#hasLoadedKnownRun",
+    anchor: "&& hasLoadedAof &&",
+    replacement: "&&",
+  },
+  {
+    // Holders need time to put their keys back, also after a long outage.
+    name: "the time for holders",
+    violates: ["holders first"],
+    where: "CheckedServer.#pauseLeftMs",
+    anchor: "+ HOLDERS_FIRST_MS",
+    replacement: "",
+  },
+  {
+    // The uptime includes the loading, which a process may not have seen.
+    name: "the loading that nobody has seen",
+    violates: ["holders first"],
+    where: "ServerHistory.#estimateLoadedMs",
+    anchor: "? latestStartMs + UNSEEN_LOADING_MS",
+    replacement: "? latestStartMs",
+  },
+  {
+    // A loading can last longer than any estimate.
+    name: "the memory of LOADING",
+    violates: ["holders first"],
+    where: "CheckedServer.#followLoading",
+    anchor: "this.#history.noteLoading();",
+    replacement: "",
+  },
+  {
+    // A server that has started empty was ready immediately.
+    name: "the early end of the pause on an empty server",
+    violates: ["needless pause"],
+    where: "parseRun",
+    anchor: "!hasStartedEmpty($info)",
+    replacement: "true",
+  },
+  {
+    // A promoted replica has not loaded what an earlier run was loading.
+    name: "the end of an earlier run's loading",
+    violates: ["needless pause"],
+    where: "ServerHistory.#estimateLoadedMs",
+    anchor: "Math.max(earliestStartMs, this.#known?.readMs ?? -Infinity)",
+    replacement: "-Infinity",
+  },
+  {
+    // A server can be a second younger than its uptime says.
+    name: "the rounding of the uptime",
+    violates: ["holders first"],
+    where: "parseRun",
+    anchor: "Math.max(0, $uptimeMs - 1_000)",
+    replacement: "$uptimeMs",
+  },
+  {
+    // A master of a Cluster answers readings before it accepts keys.
+    name: "the start of a Cluster's master",
+    violates: ["holders first"],
+    where: "CLUSTER_START_MS",
+    anchor: "2_000",
+    replacement: "0",
+  },
+  {
+    // A master that has run a script with keys is ready.
+    name: "the sign that a Cluster's master is ready",
+    violates: ["needless pause"],
+    where: "ServerHistory.noteReady",
+    anchor: "Math.min(this.#readyMs,",
+    replacement: "Math.max(this.#readyMs,",
+  },
+  {
+    // A holder's next extension may come after the pause of others.
+    name: "the holders' own reconnection",
+    violates: ["notice"],
+    where: "Reconnector.#tryServer",
+    anchor: "$connection.reconnect();",
+    replacement: "",
+  },
+];
+
+/** Rules by which an adapter pauses new locks after a restart or failover. They are in `packages/connection`. */
+export const SERVER_CHECK: readonly Mutation[] = RULES.map((rule) => ({
+  ...rule,
+  name: `${rule.name} (server check)`,
+  world: "server-check",
+}));

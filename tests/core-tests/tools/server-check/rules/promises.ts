@@ -1,0 +1,25 @@
+// The numbers of docs/operations/restarts.md. They are not imported, so that a change of the code is noticed.
+
+/** The pause lasts until a restarted server has been ready for this long. */
+export const HOLDERS_FIRST_MS = 2_000;
+/** A process that has never taken a lock notices a restart if it was connected for this long. */
+export const CONNECTED_MS = 2_000;
+/** How long a server may load its data while a process does not look. */
+export const UNSEEN_LOADING_MS = 8_000;
+/** For a call that was waiting at a failover, the pause can begin this much later. */
+export const LONGEST_SLEEP_MS = 10_000;
+/** Redis reports its uptime in whole seconds, so a server can look this much younger than it is. */
+export const UPTIME_ERROR_MS = 2_000;
+/** How often a holder tries a node that is disconnected, and one whose server is not ready. */
+export const RECONNECT_MS = 350;
+export const POLL_MS = 250;
+
+/** For rounding, and for the answers of a Cluster, of which only a sample counts. */
+export const TOLERANCE_MS = 15;
+
+export interface Violation {
+  readonly invariant: "expiry" | "holders first" | "needless pause" | "notice";
+  readonly message: string;
+}
+
+export const formatMs = (timeMs: number): string => `${Math.round(timeMs)} ms`;

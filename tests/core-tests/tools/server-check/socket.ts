@@ -1,0 +1,107 @@
+import type { Clock, Command } from "@redlatch/core";
+import type { Chance } from "@redlatch/testing/simulator";
+import { markConnectionLost } from "../../../../packages/core/src/base/error-kinds.ts";
+import type { Contact, Exchange, History } from "./history.ts";
+import type { Run } from "./runs.ts";
+import { classify, ERRORS, execute, readInfo } from "./server.ts";
+
+/** What the sockets of one process share. */
+export interface Network {
+  readonly clock: Clock;
+  readonly chance: Chance;
+  readonly runs: readonly Run[];
+  readonly history: History;
+}
+
+export const createLossError = (): Error => markConnectionLost(new Error("Connection is closed."));
+
+/** Carries commands to one run, and records them. An acquisition that is granted resolves with its `Exchange`. */
+export class Socket {
+  readonly contact: Contact;
+  readonly #network: Network;
+  readonly #unanswered = new Set<(error: Error) => void>();
+  readonly #cancelLoss: () => void;
+  /** When the last command and the last reply arrive. */
+  readonly #arrivalsMs = { command: 0, reply: 0 };
+
+  constructor(network: Network, run: Run, onLoss: () => void) {
+    const { clock, history } = network;
+    const openedMs = clock.monotonicMs();
+    this.#network = network;
+    this.contact = { run, openedMs, closedMs: Infinity };
+    history.contacts.push(this.contact);
+    const { cuts, latencyMs } = history.traits;
+    const cutMs = cuts.find(({ toMs }) => toMs > openedMs)?.fromMs ?? Infinity;
+    const lossMs = Math.min(cutMs, run.end === "closed" ? run.endMs + latencyMs : Infinity);
+    this.#cancelLoss = clock.after(lossMs - openedMs, () => {
+      this.close();
+      onLoss();
+    });
+  }
+
+  get isOpen(): boolean {
+    return this.contact.closedMs === Infinity;
+  }
+
+  async send(command: Command): Promise<unknown> {
+    if (!this.isOpen) throw createLossError();
+    const { promise, resolve, reject } = Promise.withResolvers();
+    this.#unanswered.add(reject);
+    this.#exchange(command, (reply) => {
+      this.#unanswered.delete(reject);
+      if (reply instanceof Error) reject(reply);
+      else resolve(reply);
+    });
+    return promise;
+  }
+
+  close(): void {
+    if (!this.isOpen) return;
+    this.contact.closedMs = this.#network.clock.monotonicMs();
+    this.#cancelLoss();
+    for (const reject of this.#unanswered) reject(createLossError());
+  }
+
+  #exchange(command: Command, onReply: (reply: unknown) => void): void {
+    const { clock, history } = this.#network;
+    const { run } = this.contact;
+    const exchange: Exchange = {
+      contact: this.contact,
+      kind: classify(command),
+      key: command[3],
+      sentMs: clock.monotonicMs(),
+      executedMs: Infinity,
+      answeredMs: Infinity,
+      outcome: undefined,
+    };
+    history.exchanges.push(exchange);
+    this.#deliver("command", exchange, () => {
+      const executedMs = clock.monotonicMs();
+      if (executedMs >= run.endMs && run.end !== "demoted") return;
+      const outcome = execute(run, command, executedMs);
+      exchange.executedMs = executedMs;
+      exchange.outcome = outcome;
+      this.#deliver("reply", exchange, () => {
+        exchange.answeredMs = clock.monotonicMs();
+        if (outcome !== "ok") return onReply(new Error(ERRORS[outcome]));
+        if (exchange.kind !== "reading") return onReply(exchange);
+        history.firstReading ??= exchange;
+        onReply(readInfo(run, executedMs));
+      });
+    });
+  }
+
+  /** Outside a pool, whatever follows a late message is late, too. */
+  #deliver(message: "command" | "reply", { kind }: Exchange, onArrival: () => void): void {
+    const { clock, chance, history } = this.#network;
+    const { latencyMs, hasLateReadings, isPool } = history.traits;
+    const isLate = hasLateReadings && kind === "reading" && chance.odds(0.3);
+    const nowMs = clock.monotonicMs();
+    const ownMs = nowMs + latencyMs + (isLate ? chance.between(0, chance.pick([400, 3_000])) : 0);
+    const arrivalMs = isPool ? ownMs : Math.max(ownMs, this.#arrivalsMs[message] + 0.01);
+    this.#arrivalsMs[message] = arrivalMs;
+    clock.after(arrivalMs - nowMs, () => {
+      if (this.isOpen) onArrival();
+    });
+  }
+}
