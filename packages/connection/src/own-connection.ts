@@ -5,9 +5,11 @@ import { STILL_CONNECTING } from "./errors.ts";
 import { startBackgroundTimer } from "./runtime/timer.ts";
 import { OPEN_TIMEOUT_MS } from "./time-limits.ts";
 
-interface Listeners {
+export interface ConnectionListeners {
   /** Called once, whether the connection was lost, was closed, or could not be opened. */
   onClose?(): void;
+  /** Called before that if the driver has reported the end: the connection was refused or lost. */
+  onFailure?(cause: unknown): void;
   onMessage?(channel: string): void;
 }
 
@@ -28,7 +30,7 @@ export class OwnConnection {
   /** Called when the watched command has got a reply. */
   onAnswer: ((key: string, sentMs: number) => void) | undefined;
   readonly #clock: Clock;
-  readonly #listeners: Listeners;
+  readonly #listeners: ConnectionListeners;
   #cause: unknown;
   #pendingCount = 0;
   #watched: WatchedCommand | undefined;
@@ -36,7 +38,7 @@ export class OwnConnection {
   #state: "opening" | "open" | "draining" | "closed" = "opening";
   #endAttempt = (): void => {};
 
-  constructor(client: Connector, clock: Clock, listeners: Listeners = {}) {
+  constructor(client: Connector, clock: Clock, listeners: ConnectionListeners = {}) {
     this.startedMs = clock.monotonicMs();
     this.#clock = clock;
     this.#listeners = listeners;
@@ -45,7 +47,10 @@ export class OwnConnection {
         if (this.#state === "opening") this.#state = "open";
         this.#endAttempt();
       },
-      onFailure: (cause) => this.close(cause),
+      onFailure: (cause) => {
+        if (!this.isClosed) listeners.onFailure?.(cause);
+        this.close(cause);
+      },
       onMessage: (channel) => listeners.onMessage?.(channel),
     });
     const cancelTimeout = startBackgroundTimer(clock, OPEN_TIMEOUT_MS, () =>

@@ -41,6 +41,7 @@ export class Supervisor {
           checks?.add(adopted);
           if (previous) this.#subscriber().reopen();
         },
+        onFailure: (cause) => servers.noteFailedConnection(cause),
         onClose: () => this.#reconnector?.start(),
       });
       this.#reconnector = checks && new Reconnector(client, connection, checks, servers);
@@ -77,6 +78,11 @@ export class Supervisor {
   /** The `watchServer` of its nodes. Undefined where servers are not checked. */
   get watchServer(): RedisNode["watchServer"] {
     return this.#isWorkerd ? undefined : (listener) => this.#watchServer(listener);
+  }
+
+  /** Call it when the user's client reports an error of its connection. */
+  noteFailedConnection(cause: unknown): void {
+    this.#servers.noteFailedConnection(cause);
   }
 
   /** Call it when the user's client has a socket, but may have to wait until the server has loaded its data. */

@@ -145,7 +145,7 @@ it("a process that has never locked notices a restart, even two connections late
   expect(await lock()).toBe(8_000);
 });
 
-it("connections that a proxy has closed for lack of a server do not make a new server wait", async () => {
+it("connections that a proxy has closed for lack of a server make a new server wait only for the holders", async () => {
   const { lock, lose, reconnect } = await connectTo(new FakeServer());
   for (let attempt = 0; attempt < 20; attempt++) {
     lose();
@@ -154,7 +154,7 @@ it("connections that a proxy has closed for lack of a server do not make a new s
   }
   lose();
   await reconnect(startRun("first"));
-  expect(await lock()).toBe(0);
+  expect(await lock()).toBe(2_000);
 });
 
 it("the first lock after a mere reconnection is granted without being sent again", async () => {

@@ -49,6 +49,7 @@ export interface Driver extends IoredisClient {
     };
     readonly protocol?: number;
     readonly replyMapping?: string;
+    readonly enableReadyCheck?: boolean;
     readonly disableClientInfo?: boolean;
     readonly scaleReads?: unknown;
     readonly natMap?: Readonly<Record<string, Address>> | ((address: string) => Address | null);

@@ -129,6 +129,8 @@ function createClusterOptions(client: Driver, defaultLogin?: Endpoint): object {
     ...defaultLogin,
     ...client.options.redisOptions,
     ...settings,
+    // The ready check of a master would hide its LOADING from the server check, and can end seconds after the loading.
+    enableReadyCheck: false,
     keyPrefix,
     keepAlive: chooseKeepAlive(client),
   };

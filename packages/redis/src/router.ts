@@ -3,6 +3,7 @@ import {
   attach,
   computeHashSlot,
   isWorkerd,
+  type KnownServers,
   notSent,
   OPEN_TIMEOUT_MS,
   perRequest,
@@ -58,6 +59,7 @@ export class Router {
   readonly isOrdered = false;
   readonly #driver: Pool | Cluster | Sentinel;
   readonly #replication: Replication | undefined;
+  readonly #servers: KnownServers;
   readonly #search = perRequest<Search>(() => ({}));
   /** Why the driver could not connect. */
   #cause: unknown;
@@ -69,12 +71,19 @@ export class Router {
   constructor(driver: Pool | Cluster | Sentinel, replication: Replication | undefined) {
     this.#driver = driver;
     this.#replication = replication;
+    this.#servers = getKnownServers(driver, replication);
     // Without a listener, an error would end the process.
     for (const event of ["error", "node-error"])
       driver.on(event, (cause) => {
         this.#cause = removePassword(cause);
+        this.#servers.noteFailedConnection(cause);
         this.#search().stop?.();
       });
+    // A sentinel emits no error if its master refuses a connection.
+    driver.on("client-error", (event) => {
+      const { type, error } = Object(event);
+      if (type === "MASTER") this.#servers.noteFailedConnection(error);
+    });
   }
 
   /** False if only the sentinel's own `sendCommand` is left, which repeats commands. */
@@ -103,12 +112,11 @@ export class Router {
   get watchServer(): RedisNode["watchServer"] {
     const driver = this.#driver;
     if (isWorkerd() || (isSentinel(driver) && !lendsClient(driver))) return undefined;
-    const servers = getKnownServers(driver, this.#replication);
     const findAddress = (key: string): string | undefined => {
       const master = isCluster(driver) ? this.#findMaster(key) : undefined;
       return master && nodeName(master);
     };
-    return (listener) => servers.watch(listener, findAddress);
+    return (listener) => this.#servers.watch(listener, findAddress);
   }
 
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {
@@ -199,8 +207,10 @@ export class Router {
       });
     });
     await search.result;
-    if (signal?.aborted) throw signal.reason;
-    return this.#findMaster(key);
+    if (!signal?.aborted) return this.#findMaster(key);
+    // A sentinel of node-redis 5 has no "client-error" either, so a wait in vain is the only sign of an outage.
+    if (isSentinel(this.#driver)) this.#servers.noteOutage();
+    throw signal.reason;
   }
 
   async #waitForClient(): Promise<void> {

@@ -47,6 +47,17 @@ describe.concurrent("under Bun", () => {
     context.expect(performance.now() - usedMs).toBeGreaterThan(2_000);
   });
 
+  it("under Bun, a node whose first connection was refused leaves the first 2 seconds of a server to the holders", async (context) => {
+    const server = await startServer(context);
+    await server.kill();
+    const client = await lockOver(server);
+    await context.expect(client.acquire("a")).rejects.toThrow("no quorum");
+    const downMs = performance.now();
+    await server.restart();
+    await client.acquire("a", { waitMs: 30_000 });
+    context.expect(performance.now() - downMs).toBeGreaterThan(2_000);
+  });
+
   it("under Bun, a node does not pause after a mere reconnection", async (context) => {
     await using proxy = await tcpProxy(await startServer(context));
     const client = await lockOver(proxy);

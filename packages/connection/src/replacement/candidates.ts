@@ -1,6 +1,6 @@
 import type { Clock } from "@redlatch/core";
 import type { Connector } from "../driver.ts";
-import { OwnConnection } from "../own-connection.ts";
+import { type ConnectionListeners, OwnConnection } from "../own-connection.ts";
 import { startBackgroundTimer } from "../runtime/timer.ts";
 import { OPEN_TIMEOUT_MS, SILENCE_MS } from "../time-limits.ts";
 import type { Trial } from "./trials.ts";
@@ -13,8 +13,8 @@ interface CandidateOwner {
   onSuccess(candidate: OwnConnection): void;
   /** A connection could not be opened, or was lost during its trial. */
   onFailure(candidate: OwnConnection): void;
-  /** A connection has ended, before or after its success. */
-  onClose(): void;
+  /** For each connection, before and after its success. */
+  readonly listeners: ConnectionListeners;
 }
 
 /**
@@ -78,9 +78,7 @@ export class Candidates {
   }
 
   #add(): OwnConnection {
-    const candidate = new OwnConnection(this.#client, this.#clock, {
-      onClose: this.#owner.onClose,
-    });
+    const candidate = new OwnConnection(this.#client, this.#clock, this.#owner.listeners);
     this.#all.add(candidate);
     this.#newest = candidate;
     this.#cancelOverdue();

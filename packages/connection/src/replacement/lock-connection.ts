@@ -2,7 +2,7 @@ import type { Clock } from "@redlatch/core";
 import type { UserClient } from "../driver.ts";
 import { describeAttempt } from "../errors.ts";
 import { canFallBack } from "../fallback.ts";
-import type { OwnConnection } from "../own-connection.ts";
+import type { ConnectionListeners, OwnConnection } from "../own-connection.ts";
 import { sleep, startBackgroundTimer } from "../runtime/timer.ts";
 import { GRACE_MS, IDLE_MS, SILENCE_MS } from "../time-limits.ts";
 import { Backoff } from "./backoff.ts";
@@ -26,11 +26,10 @@ export interface CloseOptions {
   readonly drainMs?: number | undefined;
 }
 
-interface Listeners {
+/** The inherited ones are called for every connection and attempt. */
+interface Listeners extends ConnectionListeners {
   /** Called when a connection begins to carry the commands. It may lead to another server than the previous one. */
   onAdoption(connection: OwnConnection, previous: OwnConnection | undefined): void;
-  /** Called when any connection or attempt has ended. */
-  onClose(): void;
 }
 
 /**
@@ -55,7 +54,7 @@ export class LockConnection {
   #search: Promise<void> | undefined;
   #cancelClose = (): void => {};
 
-  constructor(client: UserClient, clock: Clock, { onAdoption, onClose }: Listeners) {
+  constructor(client: UserClient, clock: Clock, { onAdoption, ...listeners }: Listeners) {
     this.#client = client;
     this.#clock = clock;
     this.#replicaBackoff = new Backoff(clock, REFUSED_RETRY_MS);
@@ -68,7 +67,7 @@ export class LockConnection {
       },
       onSuccess: (candidate) => this.#adopt(candidate),
       onFailure: (candidate) => this.#noteFailure(candidate),
-      onClose,
+      listeners,
     });
   }
 

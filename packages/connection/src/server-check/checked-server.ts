@@ -19,8 +19,6 @@ import type { Contact, ServerHistory } from "./server-history.ts";
 const READ_EVERY_MS = 1_000;
 /** An older reading says too little about the memory, so scripts look for themselves until the next one arrives. */
 const OUTDATED_MS = 2 * READ_EVERY_MS;
-/** How long a restarted server grants no new lock after it is ready, so that holders can put their keys back. */
-const HOLDERS_FIRST_MS = 2_000;
 
 /**
  * Keeps the server of one connection from granting locks after a restart or failover, or while it may evict them.
@@ -79,9 +77,18 @@ export class CheckedServer implements Contact {
     else if (this.#servers.key !== undefined && this.#mayAsk(sentMs)) this.#read(key);
   }
 
-  /** Starts a reading if this server may have replaced a known one, and has not been read. */
-  readIfUnread(): Promise<void> | undefined {
-    const { key } = this.#servers;
+  /** Notes that the server has rejected a command because its Cluster is down. */
+  noteClusterDown(): void {
+    this.#servers.noteOutage();
+    this.#history.noteClusterDown();
+  }
+
+  /**
+   * Starts a reading if this server has not been read.
+   *
+   * @param key - Without it, only a server that may have replaced a known one is read.
+   */
+  readIfUnread(key: string | undefined = this.#servers.key): Promise<void> | undefined {
     if (key === undefined || this.#readMs !== undefined) return undefined;
     return this.#mayAsk(this.#clock.monotonicMs()) ? this.#read(key) : Promise.resolve();
   }
@@ -173,7 +180,7 @@ export class CheckedServer implements Contact {
   #pauseLeftMs({ pauseMs, wait }: ServerCheck, nowMs: number): number {
     if (pauseMs === 0) return 0;
     const expiredMs = this.#history.findChangeMs(wait, nowMs) + pauseMs;
-    return Math.max(expiredMs, this.#history.readyMs + HOLDERS_FIRST_MS) - nowMs;
+    return Math.max(expiredMs, this.#history.holdersFirstUntilMs) - nowMs;
   }
 
   /** Starts a reading, unless one is in flight that is younger than `maxAgeMs`. Rejects if the server cannot answer. */
@@ -185,18 +192,19 @@ export class CheckedServer implements Contact {
     };
     reading.then(end, (error) => {
       end();
-      if (isLoading(error)) this.#followLoading();
+      if (isLoading(error)) this.#followLoading(key);
     });
     this.#reading = reading;
     return reading;
   }
 
-  /** Reads until the server is ready, because `HOLDERS_FIRST_MS` counts from then. */
-  #followLoading(): void {
-    this.#history.noteLoading();
+  /** Reads until the server is ready, because the time for holders counts from then. */
+  #followLoading(key: string): void {
+    this.#servers.noteOutage();
+    this.#history.noteLoading(this.#clock.monotonicMs());
     this.#cancelRepeat?.();
     this.#cancelRepeat = startBackgroundTimer(this.#clock, POLL_MS, () => {
-      if (this.endedMs === Infinity) this.readIfUnread();
+      if (this.endedMs === Infinity) this.readIfUnread(key);
     });
   }
 

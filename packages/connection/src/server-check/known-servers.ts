@@ -1,5 +1,11 @@
 import type { Clock } from "@redlatch/core";
-import { LinkedList, type ReplacementListener, systemClock } from "@redlatch/core/internal";
+import {
+  isLoading,
+  isLoginRefused,
+  LinkedList,
+  type ReplacementListener,
+  systemClock,
+} from "@redlatch/core/internal";
 import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
@@ -19,6 +25,9 @@ export class KnownServers {
   #key: string | undefined;
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
+  #hasSeenOutage = false;
+  /** When a connection has last failed because its server was loading its data. */
+  #loadingMs = -Infinity;
 
   constructor(clock: Clock = systemClock) {
     this.clock = clock;
@@ -56,6 +65,21 @@ export class KnownServers {
     return () => this.#listeners.delete(link);
   }
 
+  /**
+   * Notes that the node was unavailable. A server that is read for the first time after that, and has just become ready,
+   * may have restarted, so its holders get their time.
+   */
+  noteOutage(): void {
+    this.#hasSeenOutage = true;
+  }
+
+  /** Notes that a connection was refused or lost. A refused login is no outage. */
+  noteFailedConnection(cause: unknown): void {
+    if (isLoginRefused(cause, { hasCredentials: false })) return;
+    this.noteOutage();
+    if (isLoading(cause)) this.#loadingMs = this.clock.monotonicMs();
+  }
+
   /** From now on, a doubt about the checked server does not concern the locks of this run. */
   addOtherShard({ id }: Run): void {
     if (this.#otherShards.includes(id)) return;
@@ -78,6 +102,7 @@ export class KnownServers {
    * @param sinceMs - A master at another address counts only if it was in contact after this time.
    */
   chooseRestartOptions(history: ServerHistory, contact: Contact, sinceMs: number): string[] {
+    if (this.#hasSeenOutage && !history.run) return ["abstains", "1"];
     if (history.mayHaveChanged(contact)) {
       if (!history.run) return ["abstains", "1"];
       const ids = [history.run.id, ...this.#otherShards];
@@ -98,7 +123,8 @@ export class KnownServers {
     this.#otherShards = this.#otherShards.filter((id) => id !== run.id);
     const isNewMaster = run.replicationId !== history.run?.replicationId;
     const { replacedMs } = history;
-    history.noteRun(run, contact);
+    history.noteLoading(this.#loadingMs);
+    history.noteRun(run, contact, { hasSeenOutage: this.#hasSeenOutage });
     const formers = isNewMaster && run.formerMasterId ? this.#followFailover(history, run) : [];
     if (history.replacedMs === replacedMs) return;
     const addresses = [history, ...formers].map(({ address }) => address);

@@ -1,5 +1,8 @@
 import type { Command } from "@redlatch/core";
 import {
+  errorText,
+  isConnectionLost,
+  isLoading,
   isMoved,
   isMovingSlot,
   isNotSent,
@@ -16,6 +19,10 @@ import type { KnownServers } from "./known-servers.ts";
 
 /** Finding the master of every answer in a Cluster would make a lock 4 % slower. Acquisitions know theirs anyway. */
 const SAMPLE_EVERY_MS = 10;
+
+/** Also in the words of drivers that rename the code, and of a script whose write was rejected. */
+const saysClusterIsDown = (error: unknown): boolean =>
+  /CLUSTERDOWN|cluster is down/i.test(errorText(error));
 
 /** Finds the server that a command goes to, so that it is checked before it grants a lock. */
 export class ServerChecks {
@@ -51,9 +58,19 @@ export class ServerChecks {
     return this.#findServer(connection).send(command, key, check, nowMs);
   }
 
-  /** The client of a `supervisedNode` with `ordered: false` may reconnect by itself. Only its errors hint at that. */
+  /** Call it with the error of each command, which may be the sign of an outage. */
   noteError(connection: OwnConnection, error: unknown): void {
-    if (!this.#client.hasSeveralMasters || this.#isCluster || isNotSent(error)) return;
+    const isClusterDown = saysClusterIsDown(error);
+    if (isClusterDown || isLoading(error) || isConnectionLost(error)) this.#servers.noteOutage();
+    if (this.#isCluster) return;
+    if (isClusterDown) this.#findServer(connection).noteClusterDown();
+    if (this.#client.hasSeveralMasters && !isNotSent(error))
+      this.#suspectReconnection(connection, error);
+  }
+
+  /** The client of a `supervisedNode` with `ordered: false` may reconnect by itself. Only its errors hint at that. */
+  #suspectReconnection(connection: OwnConnection, error: unknown): void {
+    if (!isServerError(error)) this.#servers.noteOutage();
     if (isUnknownScript(error) || !isServerError(error))
       this.#findServer(connection).noteHiddenReconnection();
   }
@@ -88,6 +105,7 @@ export class ServerChecks {
         server.noteAnswer(key, sentMs);
         return reply;
       } catch (error) {
+        if (saysClusterIsDown(error)) server.noteClusterDown();
         // While a slot moves, only the Cluster can find its keys. The slot's next master is then not checked.
         const isMoving = isMovingSlot(error) || (isRedirection(error) && !isMoved(error));
         if (isMoving) return cluster.send(command, key);

@@ -16,6 +16,9 @@ const SHORTEST_CONTACT_MS = 1_000;
 /** A waiting call asks at least this often by default. A longer silence is an outage. */
 const LONGEST_SLEEP_MS = 10_000;
 
+/** How long a restarted server grants no new lock after it is ready, so that holders can put their keys back. */
+const HOLDERS_FIRST_MS = 2_000;
+
 /** How long a server is assumed to load its data after its start, or after it was last seen loading. */
 const UNSEEN_LOADING_MS = 8_000;
 
@@ -74,9 +77,9 @@ export class ServerHistory {
     return this.#replacedMs;
   }
 
-  /** When the server was ready after the last restart that this process has noticed. */
-  get readyMs(): number {
-    return this.#readyMs;
+  /** Until when the server is left to the holders, after the last restart that this process has noticed or suspects. */
+  get holdersFirstUntilMs(): number {
+    return this.#readyMs + HOLDERS_FIRST_MS;
   }
 
   /** When this process has noticed the last restart or failover. */
@@ -151,14 +154,26 @@ export class ServerHistory {
     );
   }
 
-  noteLoading(): void {
-    this.#loadingMs = this.#clock.monotonicMs();
+  noteLoading(atMs: number): void {
+    this.#loadingMs = Math.max(this.#loadingMs, atMs);
+  }
+
+  /** Notes that the known run accepts no keys. If it has just started, the time for holders has not begun yet. */
+  noteClusterDown(): void {
+    const known = this.#known;
+    if (!known) return;
+    // A master answers its first reading before it accepts keys, so this can be the first sign of an outage.
+    if (this.#readyMs === -Infinity) this.#noteStart(known.run, known.readMs);
+    const nowMs = this.#clock.monotonicMs();
+    if (nowMs < this.holdersFirstUntilMs)
+      this.#readyMs = Math.max(this.#readyMs, nowMs + CLUSTER_START_MS);
   }
 
   /** Notes the run that `contact` has read, and the change if it is another one. */
-  noteRun(run: Run, contact: Contact): void {
+  noteRun(run: Run, contact: Contact, { hasSeenOutage }: { hasSeenOutage: boolean }): void {
     // A replaced connection may still answer.
     if (this.#known && contact.openedMs < this.#known.contact.openedMs) return;
+    if (hasSeenOutage && !this.#known) this.#noteStart(run, this.#clock.monotonicMs());
     if (run.id !== this.run?.id) this.#noteOtherRun(run, contact);
     this.#known = { run, contact, readMs: this.#clock.monotonicMs() };
     this.#unread = this.#unread.filter(({ openedMs }) => openedMs > contact.openedMs);
@@ -175,15 +190,12 @@ export class ServerHistory {
     const known = this.#known;
     const ends = this.#listEarlier(contact, run.earliestStartMs).map(({ endedMs }) => endedMs);
     if (ends.length === 0) return;
-    this.#noticedMs = this.#clock.monotonicMs();
+    this.#noteStart(run, this.#clock.monotonicMs());
     // After a restart, the old run has ended before the new one began. After a failover, only its answers count:
     // an idle connection to a dead or demoted master may have lasted until now.
     const restartMs = Math.min(run.latestStartMs, Math.max(...ends));
     const hasKeptLocks = this.#hasLoadedKnownRun(run);
     if (!hasKeptLocks) this.#noteChange(restartMs, restartMs);
-    const loadedMs = Math.min(this.#clock.monotonicMs(), this.#estimateLoadedMs(run));
-    this.#readyMs = this.address === undefined ? loadedMs : loadedMs + CLUSTER_START_MS;
-    this.#earliestReadyMs = Math.max(run.latestStartMs, this.#loadingMs) + CLUSTER_START_MS;
     if (!known) return;
     // If a proxy has kept the connection open, the last answers may have come from the new run.
     const isSameConnection = contact === known.contact;
@@ -195,6 +207,16 @@ export class ServerHistory {
     // If a proxy has hidden a failover, any earlier grant may have come from the old master. So a holder puts this loss
     // down to the failover, even if its key was deleted afterwards.
     this.#replacedMs = isSameConnection ? this.#clock.monotonicMs() : contact.openedMs;
+  }
+
+  /** Notes when a run was ready, which was read at `readMs`. Its holders get their time from then on. */
+  #noteStart(run: Run, readMs: number): void {
+    const loadedMs = Math.min(readMs, this.#estimateLoadedMs(run));
+    // Behind a Cluster client in `supervisedNode`, a master has no address.
+    const isInCluster = this.address !== undefined || run.isInCluster;
+    this.#noticedMs = readMs;
+    this.#readyMs = isInCluster ? loadedMs + CLUSTER_START_MS : loadedMs;
+    this.#earliestReadyMs = Math.max(run.latestStartMs, this.#loadingMs) + CLUSTER_START_MS;
   }
 
   /**

@@ -24,7 +24,13 @@ export function createClient(network: Network, isInCluster: boolean): UserClient
     isOpen: true,
     isReady: false,
     send: () => Promise.reject(new Error("there is no connection to fall back on")),
-    connect: (events) => (isInCluster ? connectToCluster : connectToServer)(network, events),
+    connect(events) {
+      const onFailure = (cause: unknown): void => {
+        network.history.noteFailure(network.clock.monotonicMs());
+        events.onFailure(cause);
+      };
+      return (isInCluster ? connectToCluster : connectToServer)(network, { ...events, onFailure });
+    },
   };
 }
 

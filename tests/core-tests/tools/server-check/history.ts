@@ -71,6 +71,8 @@ export class History {
   readonly exchanges: Exchange[] = [];
   /** The reading that has arrived first. Its key chooses the checked shard. */
   firstReading: Exchange | undefined;
+  /** When the driver has first reported a refused or lost connection, as an event or as the error of an acquisition. */
+  #failedMs = Infinity;
   readonly grants: Grant[] = [];
   readonly pauses: Pause[] = [];
   /** When a holder was told that the server of a key was replaced. */
@@ -96,6 +98,19 @@ export class History {
     return this.listAnswered(run, atMs, "ok")
       .filter(({ kind, key }) => kind === "reading" && key === this.firstReading?.key)
       .sort((first, second) => first.answeredMs - second.answeredMs);
+  }
+
+  /** When the process had its first sign of an outage, from a connection or one of these commands. Else Infinity. */
+  findOutageMs(kinds: readonly CommandKind[]): number {
+    const rejected = this.exchanges.filter(
+      ({ kind, outcome }) =>
+        kinds.includes(kind) && (outcome === "LOADING" || outcome === "CLUSTERDOWN"),
+    );
+    return Math.min(this.#failedMs, ...rejected.map(({ answeredMs }) => answeredMs));
+  }
+
+  noteFailure(atMs: number): void {
+    this.#failedMs = Math.min(this.#failedMs, atMs);
   }
 
   /** Since when a socket has given no sign of life. */

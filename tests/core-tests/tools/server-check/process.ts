@@ -100,7 +100,8 @@ export class Process {
     cancelTimeout();
 
     const answer = { atMs: clock.monotonicMs(), calledMs: waits ? calledMs : Infinity };
-    const { quarantinedMs } = errorFields(reply);
+    const { quarantinedMs, isConnectionLost } = errorFields(reply);
+    if (isConnectionLost) history.noteFailure(answer.atMs);
     if (quarantinedMs !== undefined) {
       const untilMs = answer.atMs + quarantinedMs;
       history.pauses.push({ ...answer, shard: this.#findShard(key), untilMs });

@@ -2,7 +2,7 @@ import { pollUntil } from "../polling.ts";
 import { requireProgram } from "../programs/find-program.mjs";
 import { launchLocalProcess } from "../programs/local-process.ts";
 import { type Companion, startCompanion } from "./companion.ts";
-import type { RealServer } from "./real-server.ts";
+import type { RealServer, ServerOptions } from "./real-server.ts";
 import { hurryReplicas } from "./replicate.ts";
 import { type ServerPool, startAll } from "./start-servers.ts";
 
@@ -22,6 +22,8 @@ export interface SentinelOptions {
   readonly hasPassiveReplica?: boolean;
   /** How many Sentinels watch. They know each other. @defaultValue 1 */
   readonly sentinelCount?: number;
+  /** For the master and its replica. */
+  readonly serverOptions?: ServerOptions;
 }
 
 /**
@@ -31,8 +33,9 @@ export interface SentinelOptions {
 export async function startSentinel({
   hasPassiveReplica,
   sentinelCount = 1,
+  serverOptions = {},
 }: SentinelOptions = {}): Promise<WatchedServers> {
-  const pool = await startAll(2, {}, launchLocalProcess);
+  const pool = await startAll(2, serverOptions, launchLocalProcess);
   let passive: ServerPool | undefined;
   const sentinels: Companion[] = [];
   const stop = async () => {

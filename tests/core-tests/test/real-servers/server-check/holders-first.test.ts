@@ -10,12 +10,12 @@ import {
   connectClient,
   HOLDERS_FIRST_MS,
   LONGEST_PAUSE_MS,
-  readInfo,
   SHORT_TTL_MS,
   startServer,
   useLock,
   waitForLock,
 } from "./setup.ts";
+import { restartSlowly, saveSnapshot, slowLoading } from "./slow-loading.ts";
 
 const kinds = kindsWith("server", "pool").filter(({ isNewest }) => isNewest);
 
@@ -24,35 +24,10 @@ const LONG_MS = SHORT_TTL_MS + 2_000;
 /** What a busy machine may add to a wait. */
 const SLACK_MS = 4_000;
 
-/** Starts a server that needs at least `loadingMs` to load its snapshot, and answers LOADING meanwhile. */
 async function startSlowLoader(context: TestContext, loadingMs = LONG_MS): Promise<RealServer> {
-  const keys = 40;
-  const args = [
-    ...["--key-load-delay", `${(loadingMs / keys) * 1_000}`, "--rdbcompression", "no"],
-    ...["--loading-process-events-interval-bytes", "1024"],
-  ];
-  const server = await startServer(context, { persistence: "rdb", args });
-  const value = "x".repeat(2_000);
-  const entries = Array.from({ length: keys }, (_, index) => [`data:${index}`, value]);
-  await server.command("MSET", ...entries.flat());
-  await server.command("SAVE");
+  const server = await startServer(context, slowLoading(loadingMs));
+  await saveSnapshot(server);
   return server;
-}
-
-/** Returns a time shortly before the end of the loading, by `performance.now()`. */
-async function restartSlowly(server: RealServer): Promise<number> {
-  await server.kill();
-  const restarting = server.restart();
-  let loadingMs: number | undefined;
-  const isLoaded = async () => {
-    const askedMs = performance.now();
-    const isLoading = (await readInfo(server, "loading")) === "1";
-    if (isLoading) loadingMs = askedMs;
-    return !isLoading;
-  };
-  await Promise.all([restarting, pollUntil("the server has loaded its data", isLoaded)]);
-  if (loadingMs === undefined) throw new Error("the server was never seen loading");
-  return loadingMs;
 }
 
 /** @param unreadyMs - The last time at which the server is known not to have been ready. */
@@ -159,7 +134,7 @@ describe.concurrent("long outages, and long after them", () => {
     await granting;
   });
 
-  it("a new process does not wait for the holders, because it has noticed no restart", async (context) => {
+  it("a process that starts after the loading does not wait for the holders, because it has seen no outage", async (context) => {
     const server = await startSlowLoader(context);
     await restartSlowly(server);
     context.expect(await ask(connect(context, server), "a")).toBe("granted");

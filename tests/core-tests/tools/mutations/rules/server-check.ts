@@ -193,6 +193,46 @@ const RULES: readonly Mutation[] = [
     anchor: "$connection.reconnect();",
     replacement: "",
   },
+  {
+    // A process that starts during an outage has never read the server that holders have lost.
+    name: "the time for holders after an outage before the first reading",
+    violates: ["holders first"],
+    where: "ServerHistory.noteRun",
+    anchor: "hasSeenOutage && !this.#known",
+    replacement: "false",
+  },
+  {
+    // The first lock is sent beside the first reading.
+    name: "the doubt about the first lock after an outage",
+    violates: ["holders first"],
+    where: "KnownServers.chooseRestartOptions",
+    anchor: "this.#hasSeenOutage && !$history.run",
+    replacement: "false",
+  },
+  {
+    // A new server must not delay the first lock of a process that has seen no outage.
+    name: "the need for a sign of an outage",
+    violates: ["needless pause"],
+    where: "ServerHistory.noteRun",
+    anchor: "hasSeenOutage && !this.#known",
+    replacement: "!this.#known",
+  },
+  {
+    // A refused connection may be all that a process sees of an outage.
+    name: "a refused connection as a sign of an outage",
+    violates: ["holders first"],
+    where: "KnownServers.noteFailedConnection",
+    anchor: "this.noteOutage();",
+    replacement: "",
+  },
+  {
+    // A master of a Cluster gives its first reading before it rejects the first lock.
+    name: "CLUSTERDOWN after the first reading as a sign of an outage",
+    violates: ["holders first"],
+    where: "CheckedServer.noteClusterDown",
+    anchor: "this.#history.noteClusterDown();",
+    replacement: "",
+  },
 ];
 
 /** Rules by which an adapter pauses new locks after a restart or failover. They are in `packages/connection`. */

@@ -21,9 +21,10 @@ export function findMissingPauses(history: History): Violation[] {
   return history.grants.flatMap((grant) => {
     const { contact, executedMs } = grant.exchange;
     const earlier = findAcquaintance(history, grant);
+    const suspectsRestart = earlier !== undefined || hasSeenOutage(history, grant);
     const pauses = [
       ["expiry", earlier ? findExpiryMs(history, grant, earlier) : -Infinity],
-      ["holders first", earlier ? findHoldersFirstMs(history, grant) : -Infinity],
+      ["holders first", suspectsRestart ? findHoldersFirstMs(history, grant) : -Infinity],
     ] as const;
     return pauses
       .filter(([, untilMs]) => executedMs < untilMs - TOLERANCE_MS)
@@ -51,6 +52,19 @@ function findAcquaintance(history: History, { exchange }: Grant): Acquaintance |
       Math.min(history.findLossMs(contact), contact.run.endMs) - contact.openedMs >= CONNECTED_MS,
   );
   return contact && { contact, wasRead: false };
+}
+
+/** Whether a process that knew no earlier run had a sign of an outage when it first read this one. */
+function hasSeenOutage(history: History, { exchange }: Grant): boolean {
+  const { run } = exchange.contact;
+  const [reading] = history.listReadings(run, exchange.sentMs);
+  const wasDown = history
+    .listAnswered(run, exchange.sentMs, "CLUSTERDOWN")
+    .some(({ kind }) => kind === "acquisition");
+  return (
+    wasDown ||
+    history.findOutageMs(["reading", "acquisition"]) < (reading?.answeredMs ?? exchange.sentMs)
+  );
 }
 
 /** When the locks that the server may have forgotten have expired. */

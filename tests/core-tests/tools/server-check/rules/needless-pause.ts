@@ -27,10 +27,13 @@ function findLimitMs(history: History, pause: Pause, run: Run): number {
   const [reading] = history.listReadings(run, pause.atMs);
   const earlier = listEarlier(run);
   const contacts = history.contacts.filter((contact) => earlier.includes(contact.run));
-  if (!reading || contacts.length === 0) return -Infinity;
+  if (!reading) return -Infinity;
+  const holdersFirstMs = findLatestReadyMs(history, pause, reading) + HOLDERS_FIRST_MS;
+  const hasSeenOutage = history.findOutageMs(["reading", "acquisition", "probe"]) <= pause.atMs;
+  if (contacts.length === 0) return hasSeenOutage ? holdersFirstMs : -Infinity;
+
   const { pauseMs } = history.traits;
   const lossMs = Math.max(...contacts.map(({ closedMs }) => closedMs));
-  const holdersFirstMs = findLatestReadyMs(history, pause, reading) + HOLDERS_FIRST_MS;
 
   if (run.source === "replica") {
     const answers = earlier.flatMap((old) => history.listAnswered(old, Infinity, "ok", "ABSTAINS"));
@@ -68,9 +71,13 @@ function findLatestReadyMs(history: History, { atMs }: Pause, reading: Exchange)
     unreadyMs + (mayHaveLoaded ? UNSEEN_LOADING_MS : 0),
   );
   if (run.address === undefined) return loadedMs;
+  const seenDownMs = history
+    .listAnswered(run, atMs, "CLUSTERDOWN")
+    .map(({ answeredMs }) => answeredMs);
+  const lastDoubtMs = Math.max(run.readyMs, reading.answeredMs, ...seenDownMs);
   const acceptedMs = history.pauses.find(
-    (pause) => pause.shard === run.shard && pause.atMs >= Math.max(run.readyMs, reading.answeredMs),
+    (pause) => pause.shard === run.shard && pause.atMs >= lastDoubtMs,
   )?.atMs;
   const seenReadyMs = Math.max(acceptedMs ?? Infinity, unreadyMs + CLUSTER_START_MS);
-  return Math.min(seenReadyMs, loadedMs + CLUSTER_START_MS);
+  return Math.min(seenReadyMs, Math.max(loadedMs, ...seenDownMs) + CLUSTER_START_MS);
 }
