@@ -58,7 +58,7 @@ it("a holder causes no command and no timer while its server stays up", async ()
   expect([server.names, vi.getTimerCount()]).toEqual([["EVAL", "EVALSHA"], 0]);
 });
 
-it("a server that is down is tried at least every 500 ms, and the holder hears of the new run", async () => {
+it("a server that is down is tried every 100 ms, and the holder hears of the new run", async () => {
   const { client, lose, listStartsMs, listener } = await hold();
   client.server = refusing();
   lose();
@@ -66,9 +66,9 @@ it("a server that is down is tried at least every 500 ms, and the holder hears o
   const starts = listStartsMs().slice(1);
   const gaps = starts.slice(1).map((ms, index) => ms - starts[index]!);
   expect([starts[0], starts.at(-1)! > 60_500]).toEqual([1_000, true]);
-  expect(Math.max(...gaps)).toBeLessThanOrEqual(500);
+  expect(new Set(gaps)).toEqual(new Set([100]));
   client.server = startRun("new");
-  await pass(500);
+  await pass(100);
   expect(listener).toHaveBeenCalledOnce();
   await pass(1_000);
   expect(vi.getTimerCount()).toBe(0);

@@ -108,8 +108,9 @@ export class LockConnection {
     return !this.#current?.isReady || this.#isSilent(this.#clock.monotonicMs());
   }
 
-  /** Tries to replace a connection that is down, as a command would. */
+  /** Tries to replace a connection that is down, however recently an attempt has failed. The caller sets the pace. */
   reconnect(): void {
+    this.#failedAttemptMs = undefined;
     this.#connectIfDue();
   }
 

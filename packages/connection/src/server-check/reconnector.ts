@@ -3,15 +3,18 @@ import type { UserClient } from "../driver.ts";
 import { canFallBack } from "../fallback.ts";
 import type { LockConnection } from "../replacement/lock-connection.ts";
 import { startBackgroundTimer } from "../runtime/timer.ts";
-import { POLL_MS } from "../time-limits.ts";
+import { POLL_MS, RECONNECT_MS } from "../time-limits.ts";
 import type { KnownServers } from "./known-servers.ts";
 import type { ServerChecks } from "./server-checks.ts";
+
+type State = "disconnected" | "unread" | "known";
 
 /**
  * While there are holders, replaces a lost connection and reads its server without waiting for a command. Their next
  * extension may be far away, and a client's own delay before it reconnects grows to several seconds.
  *
- * It tries every `POLL_MS`. If an attempt to connect gets no answer at all, the next follows only after `SILENCE_MS`.
+ * It tries to connect every `RECONNECT_MS`, and to read every `POLL_MS`. If an attempt to connect gets no answer at all,
+ * the next follows only after `SILENCE_MS`.
  */
 export class Reconnector {
   readonly #client: UserClient;
@@ -48,21 +51,24 @@ export class Reconnector {
   }
 
   #poll(): void {
-    this.#isRunning = this.#isNeeded && this.#tryServer() === "in doubt";
-    if (this.#isRunning) startBackgroundTimer(this.#servers.clock, POLL_MS, () => this.#poll());
+    const state = this.#isNeeded ? this.#tryServer() : "known";
+    this.#isRunning = state !== "known";
+    if (!this.#isRunning) return;
+    const delayMs = state === "disconnected" ? RECONNECT_MS : POLL_MS;
+    startBackgroundTimer(this.#servers.clock, delayMs, () => this.#poll());
   }
 
-  #tryServer(): "known" | "in doubt" {
+  #tryServer(): State {
     const connection = this.#connection;
     const { current } = connection;
     if (!current || connection.isDown) {
       connection.reconnect();
-      return "in doubt";
+      return "disconnected";
     }
     const reading = this.#checks.readIfUnread(current);
     reading?.catch((error) => {
       if (isReplica(error)) connection.leaveReplica(current);
     });
-    return reading ? "in doubt" : "known";
+    return reading ? "unread" : "known";
   }
 }

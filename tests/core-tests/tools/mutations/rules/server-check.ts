@@ -233,6 +233,14 @@ const RULES: readonly Mutation[] = [
     anchor: "this.#history.noteClusterDown();",
     replacement: "",
   },
+  {
+    // A failed attempt of a command must not delay the holders' next one.
+    name: "the holders' own pace",
+    violates: ["notice"],
+    where: "LockConnection.reconnect",
+    anchor: "this.#failedAttemptMs = undefined;",
+    replacement: "",
+  },
 ];
 
 /** Rules by which an adapter pauses new locks after a restart or failover. They are in `packages/connection`. */

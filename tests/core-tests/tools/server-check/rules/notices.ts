@@ -19,7 +19,7 @@ export function findLateNotices(
     const reading = history.listReadings(previous, previous.endMs).at(-1);
     if (!reading || history.findLossMs(reading.contact) < previous.endMs) return [];
     const intervalMs =
-      run.readyMs > run.reachableMs ? Math.max(POLL_MS, RECONNECT_MS) : RECONNECT_MS;
+      run.readyMs > run.reachableMs ? POLL_MS : RECONNECT_MS;
     const dueMs = run.readyMs + intervalMs + 2 * latencyMs * ROUND_TRIPS + TOLERANCE_MS;
     const isCut = cuts.some(({ fromMs, toMs }) => fromMs < dueMs && toMs > previous.endMs);
     const isTold = history.notices.some(

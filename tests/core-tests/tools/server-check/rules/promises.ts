@@ -11,7 +11,7 @@ export const LONGEST_SLEEP_MS = 10_000;
 /** Redis reports its uptime in whole seconds, so a server can look this much younger than it is. */
 export const UPTIME_ERROR_MS = 2_000;
 /** How often a holder tries a node that is disconnected, and one whose server is not ready. */
-export const RECONNECT_MS = 350;
+export const RECONNECT_MS = 100;
 export const POLL_MS = 250;
 
 /** For rounding, and for the answers of a Cluster, of which only a sample counts. */
