@@ -10,6 +10,8 @@ export interface ConnectionListeners {
   onClose?(): void;
   /** Called before that if the driver has reported the end: the connection was refused or lost. */
   onFailure?(cause: unknown): void;
+  /** Called when a Cluster has lost the connection to one of its servers. */
+  onServerLost?(): void;
   onMessage?(channel: string): void;
 }
 
@@ -51,6 +53,7 @@ export class OwnConnection {
         if (!this.isClosed) listeners.onFailure?.(cause);
         this.close(cause);
       },
+      onServerLost: () => listeners.onServerLost?.(),
       onMessage: (channel) => listeners.onMessage?.(channel),
     });
     const cancelTimeout = startBackgroundTimer(clock, OPEN_TIMEOUT_MS, () =>

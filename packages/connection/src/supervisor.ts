@@ -43,6 +43,7 @@ export class Supervisor {
         },
         onFailure: (cause) => servers.noteFailedConnection(cause),
         onClose: () => this.#reconnector?.start(),
+        onServerLost: () => this.#reconnector?.start(),
       });
       this.#reconnector = checks && new Reconnector(client, connection, checks, servers);
       return new Sender(client, servers.clock, connection, checks);
@@ -77,7 +78,9 @@ export class Supervisor {
 
   /** The `watchServer` of its nodes. Undefined where servers are not checked. */
   get watchServer(): RedisNode["watchServer"] {
-    return this.#isWorkerd ? undefined : (listener) => this.#watchServer(listener);
+    return this.#isWorkerd
+      ? undefined
+      : (listener, listKeys) => this.#watchServer(listener, listKeys);
   }
 
   /** Call it when the user's client reports an error of its connection. */
@@ -104,11 +107,11 @@ export class Supervisor {
     this.#subscriber().close();
   }
 
-  #watchServer(listener: ReplacementListener): () => void {
+  #watchServer(listener: ReplacementListener, listKeys: () => readonly string[]): () => void {
     const { connection } = this.#sender();
     const findAddress = (key: string): string | undefined =>
       connection.current?.driver.findMaster?.(key)?.address;
-    const end = this.#servers.watch(listener, findAddress);
+    const end = this.#servers.watch({ listener, listKeys, findAddress });
     if (connection.current?.isClosed) this.#reconnector?.start();
     return end;
   }

@@ -53,6 +53,7 @@ export class FakeConnection implements Connection {
   isReady = false;
   notReady: string | undefined;
   findMaster?: (key: string) => KnownMaster | undefined;
+  findShard?: (key: string) => string | undefined;
   closeCount = 0;
   readonly startedMs = performance.now();
   readonly sent: { command: Command; key: string }[] = [];
@@ -87,6 +88,10 @@ export class FakeConnection implements Connection {
   lose(cause: unknown = new Error("the server has hung up")): void {
     this.isReady = false;
     this.#events.onFailure(cause);
+  }
+
+  loseServer(): void {
+    this.#events.onServerLost?.();
   }
 
   publish(channel: string): void {

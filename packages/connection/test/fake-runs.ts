@@ -89,6 +89,7 @@ export async function connectToCluster() {
   });
   const masters = new Map<string, KnownMaster>();
   connected.first.findMaster = (key) => masters.get(key);
+  connected.first.findShard = (key) => masters.get(key)?.address;
   /** Returns a function that ends the connection to this master. */
   const place = (key: string, address: string, server: FakeServer) => {
     let endMs = Infinity;
@@ -97,5 +98,10 @@ export async function connectToCluster() {
       endMs = performance.now();
     };
   };
-  return { ...connected, place };
+  /** Reports the loss of a master, and has no connection to it until the next `place`. */
+  const loseMaster = (key: string) => {
+    masters.delete(key);
+    connected.first.loseServer();
+  };
+  return { ...connected, place, loseMaster };
 }

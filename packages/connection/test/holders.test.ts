@@ -1,6 +1,6 @@
-import { expect, it, vi } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import type { Supervisor } from "../src/index.ts";
-import { FakeServer } from "./fake-driver.ts";
+import { FakeServer, never } from "./fake-driver.ts";
 import {
   connectTo,
   connectToCluster,
@@ -45,7 +45,7 @@ async function hold(server = startRun("old")) {
   const connected = await connectTo(server);
   await connected.lock();
   const listener = vi.fn();
-  const end = connected.supervisor.watchServer!(listener);
+  const end = connected.supervisor.watchServer!(listener, () => ["a", "b"]);
   const wasReplaced = noteGrant(connected.supervisor);
   await pass(1_000);
   return { ...connected, listener, end, wasReplaced };
@@ -152,7 +152,7 @@ it.each([1_000, 60_000])(
     await lock("a");
     await lock("b");
     const listener = vi.fn();
-    supervisor.watchServer!(listener);
+    supervisor.watchServer!(listener, () => ["a", "b"]);
     const questions = [noteGrant(supervisor, "a"), noteGrant(supervisor, "b")];
     endFirst();
     await pass(outageMs);
@@ -161,6 +161,66 @@ it.each([1_000, 60_000])(
     expect(["a", "b"].map(listener.mock.calls[0]![0])).toEqual([true, false]);
   },
 );
+
+describe("in a Cluster that loses a master", () => {
+  async function lockInCluster() {
+    const cluster = await connectToCluster();
+    cluster.place("a", "host:1", startRun("first"));
+    cluster.place("b", "host:2", startRun("second"));
+    await cluster.lock("a");
+    await cluster.lock("b");
+    await pass(1_000);
+    return cluster;
+  }
+
+  it.each([
+    { process: "without holders", keys: undefined },
+    { process: "whose keys are on other masters", keys: ["b"] },
+  ])(
+    "the loss of a master causes no command and no timer in a process $process",
+    async ({ keys }) => {
+      const { supervisor, server, loseMaster } = await lockInCluster();
+      if (keys) supervisor.watchServer!(vi.fn(), () => keys);
+      loseMaster("a");
+      await pass(1);
+      expect([server.names, vi.getTimerCount()]).toEqual([[], 0]);
+    },
+  );
+
+  it("a lost master gets one probe at a time, however many keys it has", async () => {
+    const { supervisor, server, loseMaster } = await lockInCluster();
+    const keys = Array.from({ length: 1_000 }, (_, index) => `lost:${index}`);
+    supervisor.watchServer!(vi.fn(), () => keys);
+    server.replies["PTTL"] = never;
+    loseMaster("a");
+    await pass(60_000);
+    expect(server.names).toEqual(["PTTL"]);
+  });
+
+  it("the holders hear of a restarted master only when it accepts keys, and the search then ends", async () => {
+    const { supervisor, server, place, loseMaster } = await lockInCluster();
+    const listener = vi.fn();
+    supervisor.watchServer!(listener, () => ["a", "b"]);
+    server.replies["PTTL"] = new Error("CLUSTERDOWN The cluster is down");
+    loseMaster("a");
+    place("a", "host:1", startRun("restarted"));
+    await pass(2_000);
+    expect(listener).not.toHaveBeenCalled();
+    server.replies["PTTL"] = 1;
+    await pass(500);
+    expect([listener.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
+  });
+
+  it("the search for a lost master ends with the last holder", async () => {
+    const { supervisor, loseMaster } = await lockInCluster();
+    const end = supervisor.watchServer!(vi.fn(), () => ["a"]);
+    loseMaster("a");
+    await pass(1_000);
+    end();
+    await pass(250);
+    expect(vi.getTimerCount()).toBe(0);
+  });
+});
 
 it("new locks wait for the holders from the end of a long loading, also in an idle process", async () => {
   const { lock, lose, reconnect } = await connectTo(startRun("old"));

@@ -9,15 +9,18 @@ import { unrefSubscriber } from "./sockets/unref.ts";
 /** Sends commands through a Cluster, which follows redirections, or straight to one of its masters. */
 export function routeCluster(
   cluster: Driver,
-): Pick<Connection, "send" | "findMaster" | "subscribe"> {
+): Pick<Connection, "send" | "findMaster" | "findShard" | "subscribe"> {
   const masters = new WeakMap<Driver, KnownMaster>();
   const getMaster = (node: Driver): KnownMaster => {
     if (!masters.has(node)) masters.set(node, followMaster(node));
     return masters.get(node) as KnownMaster;
   };
-  const findMaster = (key: string): KnownMaster | undefined => {
+  const findAddress = (key: string): string | undefined => {
     const slot = computeHashSlot((cluster.options.keyPrefix ?? "") + key);
-    const address = cluster.slots?.[slot]?.[0];
+    return cluster.slots?.[slot]?.[0];
+  };
+  const findMaster = (key: string): KnownMaster | undefined => {
+    const address = findAddress(key);
     const known = cluster.nodes("master").map(getMaster);
     const find = (wanted: string | undefined) => known.find((master) => master.address === wanted);
     // After a MOVED, ioredis 5 lists the address that the server has named, until it has refreshed its slots.
@@ -26,7 +29,7 @@ export function routeCluster(
   return {
     send: (command) => send(cluster, command),
     // ioredis does not document `slots`. Without it, the Cluster routes all commands.
-    ...(Array.isArray(cluster.slots) && { findMaster }),
+    ...(Array.isArray(cluster.slots) && { findMaster, findShard: findAddress }),
     async subscribe(channel) {
       await cluster.subscribe(channel).catch(reportLoss);
       unrefSubscriber(cluster);

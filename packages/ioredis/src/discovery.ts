@@ -57,7 +57,10 @@ class Discovery {
         return current.isReady;
       },
       send: (command, key) => current.send(command, key),
-      ...(current.findMaster && { findMaster: (key) => current.findMaster?.(key) }),
+      ...(current.findMaster && {
+        findMaster: (key) => current.findMaster?.(key),
+        findShard: (key) => current.findShard?.(key),
+      }),
       subscribe: (channel) => current.subscribe(channel),
       unsubscribe: (channel) => current.unsubscribe(channel),
       close: () => current.close(),
@@ -65,7 +68,7 @@ class Discovery {
   }
 
   /** Takes the current route, and moves on to the next if it fails or is stuck. Reports nothing after its close. */
-  #attempt({ onReady, onFailure, onMessage }: ConnectionEvents): Connection {
+  #attempt({ onReady, onFailure, ...otherEvents }: ConnectionEvents): Connection {
     const route = this.#route;
     let state: "opening" | "open" | "closed" = "opening";
     const leaveRoute = (): void => {
@@ -75,7 +78,7 @@ class Discovery {
     const driver = duplicateForRoute(this.#client, route);
     this.#refusedDatabase?.watch(driver);
     const connection = connect(driver, {
-      onMessage,
+      ...otherEvents,
       onReady: () => {
         if (state === "closed") return;
         state = "open";

@@ -116,7 +116,7 @@ export class Router {
       const master = isCluster(driver) ? this.#findMaster(key) : undefined;
       return master && nodeName(master);
     };
-    return (listener) => this.#servers.watch(listener, findAddress);
+    return (listener, listKeys) => this.#servers.watch({ listener, listKeys, findAddress });
   }
 
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {

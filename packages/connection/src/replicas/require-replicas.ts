@@ -37,7 +37,7 @@ function awaitReplicas(
     return master && replicated.get(master);
   };
   return {
-    ...(connection.findMaster && { findMaster }),
+    ...(connection.findMaster && { findMaster, findShard: (key) => connection.findShard?.(key) }),
     subscribe: (channel) => connection.subscribe(channel),
     unsubscribe: (channel) => connection.unsubscribe(channel),
     close: () => connection.close(),

@@ -61,6 +61,11 @@ export class CheckedServer implements Contact {
     return Math.min(this.#doubtedMs, this.#master.readEndMs());
   }
 
+  /** Whether the server has answered or refused a reading. */
+  get isRead(): boolean {
+    return this.#readMs !== undefined;
+  }
+
   /** Whether its readings may be those of an earlier server, so that a new object has to take its place. */
   get isObsolete(): boolean {
     return this.#doubtedMs < Infinity || this.#history.isClosed;

@@ -13,15 +13,20 @@ import { type Contact, ServerHistory } from "./server-history.ts";
 /** Each restart of a shard adds a run, so the oldest ones are dropped. No Cluster has this many masters. */
 const MAX_OTHER_SHARDS = 1_000;
 
-/** Called when a run has replaced another one, with the addresses of both. */
-type Listener = (addresses: readonly (string | undefined)[]) => void;
+/** The holders of one Redlock. */
+interface Holders {
+  readonly listener: ReplacementListener;
+  readonly listKeys: () => readonly string[];
+  /** Finds the master of a key in a Cluster. Undefined if that is not known. */
+  readonly findAddress: (key: string) => string | undefined;
+}
 
 /** The servers of one node. Only a Cluster has several, by their addresses. They outlive the node's connections. */
 export class KnownServers {
   /** All times of the server check are those of its monotonic clock. */
   readonly clock: Clock;
   readonly #histories = new Map<string | undefined, ServerHistory>();
-  readonly #listeners = new LinkedList<Listener>();
+  readonly #holders = new LinkedList<Holders>();
   #key: string | undefined;
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
@@ -44,25 +49,18 @@ export class KnownServers {
 
   /** Whether this process holds locks on the node, or looks after their keys. */
   get hasHolders(): boolean {
-    return !this.#listeners.isEmpty;
+    return !this.#holders.isEmpty;
   }
 
-  /**
-   * Serves `RedisNode.watchServer`.
-   *
-   * @param findAddress - Finds the master of a key in a Cluster. Undefined if that is not known.
-   */
-  watch(
-    listener: ReplacementListener,
-    findAddress: (key: string) => string | undefined,
-  ): () => void {
-    const link = this.#listeners.add((addresses) =>
-      listener((key) => {
-        const address = findAddress(key);
-        return address === undefined || addresses.includes(address);
-      }),
-    );
-    return () => this.#listeners.delete(link);
+  /** Serves `RedisNode.watchServer`. */
+  watch(holders: Holders): () => void {
+    const link = this.#holders.add(holders);
+    return () => this.#holders.delete(link);
+  }
+
+  /** The keys that this process holds on the node, or looks after. */
+  listHeldKeys(): string[] {
+    return this.#holders.toArray().flatMap(({ listKeys }) => listKeys());
   }
 
   /**
@@ -127,8 +125,17 @@ export class KnownServers {
     history.noteRun(run, contact, { hasSeenOutage: this.#hasSeenOutage });
     const formers = isNewMaster && run.formerMasterId ? this.#followFailover(history, run) : [];
     if (history.replacedMs === replacedMs) return;
-    const addresses = [history, ...formers].map(({ address }) => address);
-    for (const listener of this.#listeners.toArray()) listener(addresses);
+    this.#tellHolders([history, ...formers].map(({ address }) => address));
+  }
+
+  /** @param addresses - Those of a run, and of the runs that it has replaced. */
+  #tellHolders(addresses: readonly (string | undefined)[]): void {
+    for (const { listener, findAddress } of this.#holders.toArray()) {
+      listener((key) => {
+        const address = findAddress(key);
+        return address === undefined || addresses.includes(address);
+      });
+    }
   }
 
   /**

@@ -1,10 +1,11 @@
 import { isReplica } from "@redlatch/core/internal";
-import type { UserClient } from "../driver.ts";
+import type { Connection, UserClient } from "../driver.ts";
 import { canFallBack } from "../fallback.ts";
 import type { LockConnection } from "../replacement/lock-connection.ts";
 import { startBackgroundTimer } from "../runtime/timer.ts";
 import { POLL_MS, RECONNECT_MS } from "../time-limits.ts";
 import type { KnownServers } from "./known-servers.ts";
+import { MasterSearch } from "./master-search.ts";
 import type { ServerChecks } from "./server-checks.ts";
 
 type State = "disconnected" | "unread" | "known";
@@ -21,6 +22,7 @@ export class Reconnector {
   readonly #connection: LockConnection;
   readonly #checks: ServerChecks;
   readonly #servers: KnownServers;
+  #masterSearch: MasterSearch | undefined;
   #isRunning = false;
 
   constructor(
@@ -45,8 +47,9 @@ export class Reconnector {
 
   get #isNeeded(): boolean {
     const client = this.#client;
-    // Only the driver knows which server of a Cluster has a key now, and it finds that out by commands.
-    if (client.isInCluster || !this.#servers.hasHolders || !client.isOpen) return false;
+    if (!this.#servers.hasHolders || !client.isOpen) return false;
+    // A cluster of node-redis has a client for each master, and decides itself when to reconnect or replace that.
+    if (client.isInCluster && !client.hasSeveralMasters) return false;
     return !canFallBack(client, this.#connection.failureCause);
   }
 
@@ -61,6 +64,8 @@ export class Reconnector {
   #tryServer(): State {
     const connection = this.#connection;
     const { current } = connection;
+    // A Cluster's other masters can be found while one is silent.
+    if (this.#client.isInCluster && current?.isReady) return this.#tryMasters(current.driver);
     if (!current || connection.isDown) {
       connection.reconnect();
       return "disconnected";
@@ -70,5 +75,12 @@ export class Reconnector {
       if (isReplica(error)) connection.leaveReplica(current);
     });
     return reading ? "unread" : "known";
+  }
+
+  #tryMasters(cluster: Connection): State {
+    // The probes of a replaced connection may never be answered.
+    if (this.#masterSearch?.cluster !== cluster)
+      this.#masterSearch = new MasterSearch(cluster, this.#checks);
+    return this.#masterSearch.tryMasters(this.#servers.listHeldKeys());
   }
 }

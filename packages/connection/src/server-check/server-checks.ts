@@ -47,6 +47,16 @@ export class ServerChecks {
     return this.#isCluster ? undefined : this.#findServer(connection).readIfUnread();
   }
 
+  /** Whether a master of a Cluster has been read over its present connection. */
+  hasRead(master: KnownMaster): boolean {
+    const known = this.#checked.get(master);
+    return known?.isRead === true && !known.isObsolete;
+  }
+
+  readMaster(master: KnownMaster, key: string): Promise<void> | undefined {
+    return this.#findMaster(master).readIfUnread(key);
+  }
+
   send(
     connection: OwnConnection,
     command: Command,

@@ -169,11 +169,14 @@ export interface RedisNode {
   subscribe?(channel: string, listener: () => void): Promise<() => Promise<void>>;
   /**
    * Of adapters that check their server: adds a listener, and returns a function that removes it. While there is one,
-   * the adapter replaces a lost connection without waiting for a command.
+   * the adapter replaces a lost connection without waiting for a command. In a Cluster, it looks for the masters of
+   * the keys that `listKeys` returns.
    *
    * @internal
    */
-  readonly watchServer?: ((listener: ReplacementListener) => () => void) | undefined;
+  readonly watchServer?:
+    | ((listener: ReplacementListener, listKeys: () => readonly string[]) => () => void)
+    | undefined;
 }
 
 export const isAtMostOnce = ({ ordered = false, atMostOnce = ordered }: RedisNode): boolean =>

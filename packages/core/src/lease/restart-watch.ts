@@ -40,6 +40,11 @@ export class RestartWatch {
   #probes = { second: 0, count: 0 };
   #endListening: readonly ((() => void) | undefined)[] = [];
   #isClosed = false;
+  /** The first key of each lease and lost lease. */
+  readonly #listKeys = (): string[] => [
+    ...this.#leases.toArray().map(({ lock }) => lock.claim.primitive.key),
+    ...this.lostKeys.map(({ claim }) => claim.primitive.key),
+  ];
 
   /** Returns undefined if no node checks its server, or if the user has turned that off. */
   static ifNeeded(
@@ -76,7 +81,7 @@ export class RestartWatch {
     this.#holders++;
     if (this.#holders > 1 || this.#isClosed) return;
     this.#endListening = this.#nodes.map((node, index) =>
-      node.watchServer?.(this.#listeners[index] as ReplacementListener),
+      node.watchServer?.(this.#listeners[index] as ReplacementListener, this.#listKeys),
     );
   }
 

@@ -76,7 +76,10 @@ function connectToCluster(network: Network, events: ConnectionEvents): Connectio
   let state: "opening" | "open" | "closed" = "opening";
 
   function addMaster(run: Run): void {
-    const socket = new Socket(network, run, () => masters.delete(run.shard));
+    const socket = new Socket(network, run, () => {
+      masters.delete(run.shard);
+      events.onServerLost?.();
+    });
     masters.set(run.shard, {
       socket,
       address: run.address,
@@ -107,6 +110,7 @@ function connectToCluster(network: Network, events: ConnectionEvents): Connectio
     },
     send,
     findMaster: (key) => masters.get(key),
+    findShard: (key) => key,
     close() {
       state = "closed";
       for (const { socket } of masters.values()) socket.close();

@@ -69,10 +69,11 @@ export class Process {
 
   #watchServers(): void {
     const { clock, history } = this.#network;
-    this.#supervisor.watchServer?.((isOnServer) => {
+    const listener = (isOnServer: (key: string) => boolean): void => {
       for (const key of KEYS.filter(isOnServer))
         history.notices.push({ atMs: clock.monotonicMs(), shard: this.#findShard(key) });
-    });
+    };
+    this.#supervisor.watchServer?.(listener, () => KEYS);
   }
 
   #askLater(): void {

@@ -33,7 +33,7 @@ const CLUSTER_TTL = { ttlMs: 12_000 };
 
 describe.concurrent("a restart without data", () => {
   it.for(kindsWith("cluster"))(
-    "in $kind, a holder learns of a restart by its next extension, and puts its key back",
+    "in $kind, a holder learns of a restart before its lease expires, and puts its key back",
     async ({ open }, context) => {
       const { servers } = await stopAfter(context, startCluster(1));
       const server = servers[0]!;

@@ -241,6 +241,22 @@ const RULES: readonly Mutation[] = [
     anchor: "this.#failedAttemptMs = undefined;",
     replacement: "",
   },
+  {
+    // A Cluster stays open if it loses a master.
+    name: "the search for the lost master of a Cluster",
+    violates: ["notice"],
+    where: "Supervisor.constructor",
+    anchor: "onServerLost: () => this.#reconnector?.start(),",
+    replacement: "",
+  },
+  {
+    // A shard that stays down must not keep the holders of another one from their master.
+    name: "a probe for each lost master",
+    violates: ["notice"],
+    where: "MasterSearch.tryMasters",
+    anchor: "this.cluster.findShard?.($key)",
+    replacement: "undefined",
+  },
 ];
 
 /** Rules by which an adapter pauses new locks after a restart or failover. They are in `packages/connection`. */

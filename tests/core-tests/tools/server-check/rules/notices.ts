@@ -15,11 +15,11 @@ export function findLateNotices(
   if (!isHolder || hasLateReadings) return [];
   return runs.flatMap((run) => {
     const { previous } = run;
-    if (previous?.end !== "closed" || run.address !== undefined) return [];
+    if (previous?.end !== "closed") return [];
     const reading = history.listReadings(previous, previous.endMs).at(-1);
     if (!reading || history.findLossMs(reading.contact) < previous.endMs) return [];
-    const intervalMs =
-      run.readyMs > run.reachableMs ? POLL_MS : RECONNECT_MS;
+    const needsOnlyConnection = run.address === undefined && run.readyMs === run.reachableMs;
+    const intervalMs = needsOnlyConnection ? RECONNECT_MS : POLL_MS;
     const dueMs = run.readyMs + intervalMs + 2 * latencyMs * ROUND_TRIPS + TOLERANCE_MS;
     const isCut = cuts.some(({ fromMs, toMs }) => fromMs < dueMs && toMs > previous.endMs);
     const isTold = history.notices.some(
