@@ -17,6 +17,7 @@ it.concurrent("with default options, only a process that asks before the keys ar
   expect(findFailures(report), summary).toEqual([]);
   expect(report.faults["restart"], summary).toBeGreaterThan(4);
   expect(report.newcomers, summary).toBeGreaterThan(8);
+  expect(report.outageNewcomers, summary).toBeGreaterThan(2);
   expect(report.unstoppable, summary).toBeGreaterThan(0);
   expect(report.returnsMs.length, summary).toBeGreaterThan(0);
 });
@@ -80,6 +81,14 @@ it.each([
   const rival = createStay("rival", startedMs, askedMs);
   expect(isExcused({ stays: [holder, rival], forMs: 1 }, [restart])).toBe(expected);
   expect(isExcused({ stays: [rival, holder], forMs: 1 }, [restart])).toBe(expected);
+});
+
+it("an overlap is never excused if one of its processes has started during an outage", () => {
+  const restart = { killedMs: KILLED_MS, readyMs: READY_MS, samples: USUAL.samples };
+  const holder = createStay("holder", 0, USUAL.holderAskedMs);
+  const rival = { ...createStay("rival", KILLED_MS, USUAL.askedMs), startedInOutage: true };
+  expect(isExcused({ stays: [holder, rival], forMs: 1 }, [restart])).toBe(false);
+  expect(isExcused({ stays: [rival, holder], forMs: 1 }, [restart])).toBe(false);
 });
 
 it.each([

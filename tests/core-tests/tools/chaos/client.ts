@@ -12,25 +12,24 @@ import {
 import { Stalls } from "./stalls.ts";
 
 const told = JSON.parse(process.argv[2] as string) as Told;
-const { ttlMs, nodeTimeoutMs } = told;
+const { ttlMs, nodeTimeoutMs, newcomer } = told;
 /** How long before its deadline a client leaves the resource. */
 const MARGIN_MS = 50;
 /** How long a lease lasts, counted from the beginning of its round (driftFactor 0.01). */
 const VALIDITY_MS = ttlMs - Math.ceil(ttlMs * 0.01) - 2;
 /** Work that ignores its signal lasts longer than the pause after a restart, and sometimes until the next restart. */
 const UNSTOPPABLE_MS = [3_000, 7_000] as const;
-/** For how long a new process makes calls. */
-const NEWCOMER_CALLS_MS = 500;
 
 const chance = new Chance(told.seed);
 const stalls = new Stalls();
-const earlyDetector = told.isNewcomer
+const earlyDetector = newcomer
   ? await connectOverlapDetector(told.detectorPort, told.client)
   : undefined;
 await earlyDetector?.started;
 const startedMs = Date.now();
 const connections = told.urls.map((url) => new Redis(url));
-await Promise.all(connections.map((client) => client.ping()));
+const startedInOutage = newcomer?.startsInOutage;
+if (!startedInOutage) await Promise.all(connections.map((client) => client.ping()));
 const nodes = connections.map((client, index) =>
   ioredisNode(client, { name: `node-${index + 1}` }),
 );
@@ -85,7 +84,8 @@ function noteLease(lease: Lease, waitedMs: number): number {
 function enter(lease: Lease, askedMs: number, { isUnstoppable = false } = {}): Promise<number> {
   const { token, resources, deadline: deadlineMs } = lease;
   const held = lease.isHeld();
-  return detector.enter({ token, resources, startedMs, askedMs, deadlineMs, held, isUnstoppable });
+  const times = { startedMs, startedInOutage, askedMs, deadlineMs };
+  return detector.enter({ token, resources, held, isUnstoppable, ...times });
 }
 
 async function visit(lease: Lease, askedMs: number): Promise<void> {
@@ -174,19 +174,25 @@ async function overstay(): Promise<void> {
 function turn(): Promise<void> {
   if (told.broken === "no-lease") return trespass();
   if (told.broken === "overstays") return overstay();
-  if (told.isNewcomer) return runWork(visit);
+  if (newcomer) return runWork(visit);
   return chance.uniform() < told.unstoppableShare ? runWork(ignoreSignal) : waitForTurn();
 }
 
+async function takeTurn(): Promise<void> {
+  await turn().catch((error) => {
+    if (isRedlockError(error)) count(refused, error.code);
+    else unexpected.push(String(error?.stack ?? error));
+  });
+  await sleep(chance.whole(0, 30));
+}
+
 async function work(): Promise<void> {
-  const untilMs = told.isNewcomer ? performance.now() + NEWCOMER_CALLS_MS : Infinity;
-  while (!detector.stopping && performance.now() < untilMs) {
-    await turn().catch((error) => {
-      if (isRedlockError(error)) count(refused, error.code);
-      else unexpected.push(String(error?.stack ?? error));
-    });
-    await sleep(chance.whole(0, 30));
+  if (startedInOutage) {
+    await takeTurn();
+    detector.asked();
   }
+  const untilMs = performance.now() + (newcomer?.callsMs ?? Infinity);
+  while (!detector.stopping && performance.now() < untilMs) await takeTurn();
 }
 
 await Promise.all(Array.from({ length: told.tasks }, work));

@@ -28,9 +28,10 @@ export const PAUSE_MS = 2_000;
 
 /**
  * Whether no lock could have prevented an overlap: a restart has taken the earlier holder's keys, and the later holder
- * asked before they were back.
+ * asked before they were back. A process that has started during an outage knows of it, and has no excuse.
  */
 export function isExcused({ stays: [a, b] }: Overlap, restarts: readonly Restart[]): boolean {
+  if (a.startedInOutage || b.startedInOutage) return false;
   const [earlier, later] = a.askedMs <= b.askedMs ? [a, b] : [b, a];
   const restart = restarts.findLast(({ killedMs }) => killedMs <= later.askedMs);
   if (!restart) return false;

@@ -4,6 +4,13 @@ export const RESOURCES = [["ledger"], ["ledger"], ["stock"], ["ledger", "stock"]
 /** How a client breaks the rules, to check that the run notices it. */
 export type Broken = "no-lease" | "overstays";
 
+export interface NewcomerRole {
+  /** Whether it starts while the server is down. */
+  readonly startsInOutage: boolean;
+  /** For how long it makes calls. In an outage, this time begins when the first one has failed. */
+  readonly callsMs: number;
+}
+
 /** The settings of a client process. */
 export interface Told {
   readonly client: number;
@@ -18,8 +25,8 @@ export interface Told {
   readonly waitsMs: readonly number[];
   /** The share of calls whose work ignores its signal. */
   readonly unstoppableShare: number;
-  /** Whether it connects to the servers only when it is told to, and exits after a few calls. */
-  readonly isNewcomer: boolean;
+  /** Set if it connects to the servers only when it is told to, and exits after a few calls. */
+  readonly newcomer: NewcomerRole | undefined;
   readonly seed: number;
   readonly broken?: Broken | undefined;
   readonly restartGuard?: false | undefined;
@@ -31,6 +38,8 @@ export interface Visit {
   readonly resources: readonly string[];
   /** When its process began to connect to the servers. */
   readonly startedMs: number;
+  /** Whether the server was down then. */
+  readonly startedInOutage?: boolean | undefined;
   /** When the round began that has won the lease. */
   readonly askedMs: number;
   readonly deadlineMs: number;
@@ -59,6 +68,7 @@ export interface Won {
  */
 export type ToDetector =
   | { readonly type: "ready"; readonly client: number }
+  | { readonly type: "asked" }
   | ({ readonly type: "enter"; readonly id: number } & Visit)
   | ({ readonly type: "leave"; readonly id: number; readonly entry: number } & Leaving)
   | ({ readonly type: "acquired" } & Won);

@@ -13,6 +13,8 @@ export interface OverlapDetectorConnection {
   enter(visit: Visit): Promise<number>;
   leave(entry: number, leaving: Leaving): Promise<void>;
   acquired(won: Won): void;
+  /** Reports that its first call has ended. */
+  asked(): void;
   end(): void;
 }
 
@@ -58,6 +60,7 @@ export async function connectOverlapDetector(
       await ask((id) => ({ type: "leave", id, entry, ...leaving }));
     },
     acquired: (won) => send({ type: "acquired", ...won }),
+    asked: () => send({ type: "asked" }),
     end: () => socket.end(),
   };
 }

@@ -9,6 +9,8 @@ export interface OverlapDetector {
   readonly port: number;
   readonly occupancy: Occupancy;
   readonly won: readonly Won[];
+  /** The processes that have started in an outage, and whose first call has ended. */
+  readonly asked: ReadonlySet<number>;
   isReady(client: number): boolean;
   /** Tells a new process to connect to the servers. */
   tellToStart(client: number): void;
@@ -24,6 +26,7 @@ export interface OverlapDetector {
 export async function startOverlapDetector(): Promise<OverlapDetector> {
   const occupancy = new Occupancy();
   const won: Won[] = [];
+  const asked = new Set<number>();
   const sockets = new Set<Socket>();
   const ready = new Map<number, Socket>();
   const server = createServer({ noDelay: true }, (socket) => {
@@ -34,6 +37,8 @@ export async function startOverlapDetector(): Promise<OverlapDetector> {
       if (message.type === "ready") {
         client = message.client;
         ready.set(client, socket);
+      } else if (message.type === "asked") {
+        asked.add(client);
       } else if (message.type === "acquired") {
         won.push({ roundMs: message.roundMs, acquiredMs: message.acquiredMs });
       } else if (message.type === "enter") {
@@ -51,6 +56,7 @@ export async function startOverlapDetector(): Promise<OverlapDetector> {
     port: (server.address() as AddressInfo).port,
     occupancy,
     won,
+    asked,
     isReady: (client) => ready.has(client),
     tellToStart: (client) => say(ready.get(client) as Socket, { type: "start" }),
     tellToStop: () => {

@@ -27,7 +27,9 @@ export interface PlannedRestart {
   /** The time for new locks before it. After an earlier restart, it begins when {@link NEWCOMERS_WITHIN_MS} is over. */
   readonly afterMs: number;
   readonly downMs: number;
-  /** How long after the restart each new client process starts. */
+  /** Whether a new client process starts while the server is down. `downMs` then begins when its first call has failed. */
+  readonly hasOutageNewcomer: boolean;
+  /** How long after the restart each other new client process starts. */
   readonly newcomerDelaysMs: readonly number[];
 }
 
@@ -97,14 +99,16 @@ export function drawRestarts(
   for (let atMs = 0; ;) {
     const afterMs = chance.whole(1_000, 2_500);
     const downMs = chance.whole(0, chance.pick([50, 50, 50, 2 * ttlMs]));
-    // One process races the keys, or comes soon after them. The other one finds out whether they stay.
+    // One process races the keys, and the other one finds out whether they stay. If the first starts after the restart,
+    // it may keep the keys from coming back, which would not be the fault of a process from the outage.
+    const hasOutageNewcomer = restarts.length % 2 === 0;
     const newcomerDelaysMs = [
-      chance.whole(0, chance.pick([100, 500, 1_000])),
+      ...(hasOutageNewcomer ? [] : [chance.whole(0, chance.pick([100, 500, 1_000]))]),
       chance.whole(1_000, NEWCOMERS_WITHIN_MS),
     ];
     atMs += afterMs + downMs + NEWCOMERS_WITHIN_MS;
     if (atMs > durationMs) return restarts;
-    restarts.push({ afterMs, downMs, newcomerDelaysMs });
+    restarts.push({ afterMs, downMs, hasOutageNewcomer, newcomerDelaysMs });
   }
 }
 

@@ -18,8 +18,9 @@ export interface ChaosReport {
   readonly excused: readonly Overlap[];
   /** The number of stays whose work ignored its signal. */
   readonly unstoppable: number;
-  /** The number of processes that started after a restart. */
+  /** The number of processes that started during the run, and of those that started while the server was down. */
   readonly newcomers: number;
+  readonly outageNewcomers: number;
   /** How long after a restart keys were seen to be back, for each time that they were. */
   readonly returnsMs: readonly number[];
   /** The number of leases that were acquired while no majority could be reached. */
@@ -74,10 +75,11 @@ export function summarize(report: ChaosReport): string {
   ].join("\n");
 }
 
-function summarizeLostData({ excused, unstoppable, newcomers, returnsMs }: ChaosReport): string {
+function summarizeLostData(report: ChaosReport): string {
+  const { excused, unstoppable, newcomers, outageNewcomers, returnsMs } = report;
   const medianMs = returnsMs.toSorted((a, b) => a - b)[returnsMs.length >> 1];
   const median = medianMs === undefined ? "" : `, after a median of ${ms(medianMs)}`;
-  return `${excused.length} excused overlaps, ${newcomers} new processes, ${unstoppable} stays ignored their signal, keys came back ${returnsMs.length} times${median}`;
+  return `${excused.length} excused overlaps, ${newcomers} new processes (${outageNewcomers} during an outage), ${unstoppable} stays ignored their signal, keys came back ${returnsMs.length} times${median}`;
 }
 
 const countAcquisitions = ({ clients }: ChaosReport): number =>
@@ -101,6 +103,6 @@ function sum(all: readonly Counts[]): Counts {
 
 function overlapLine({ stays: [a, b], forMs }: Overlap): string {
   const one = (stay: Stay) =>
-    `client ${stay.client} (${stay.token.slice(0, 8)}, ${stay.resources.join("+")}, ${stay.fromMs} to ${stay.untilMs})`;
+    `client ${stay.client}${stay.startedInOutage ? ", started in an outage" : ""} (${stay.token.slice(0, 8)}, ${stay.resources.join("+")}, ${stay.fromMs} to ${stay.untilMs})`;
   return `overlap of ${forMs} ms: ${one(a)} and ${one(b)}`;
 }

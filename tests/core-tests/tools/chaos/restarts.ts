@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { RealServer } from "@redlatch/test-servers";
 import type { Restart, Sample } from "./excuses.ts";
-import { RESOURCES } from "./messages.ts";
+import { type NewcomerRole, RESOURCES } from "./messages.ts";
 import { NEWCOMERS_WITHIN_MS, type PlannedRestart } from "./plan.ts";
 
 /** A client process that loads its modules, and connects to no server until it is told to. */
@@ -9,13 +9,16 @@ export interface Newcomer {
   /** Resolves when it is loaded. */
   readonly loaded: Promise<unknown>;
   start(): void;
+  /** Resolves when the first call of a process that starts in an outage has ended. */
+  untilAsked(): Promise<unknown>;
 }
 
 const NAMES = [...new Set(RESOURCES.flat())];
 const SAMPLE_EVERY_MS = 10;
+const AFTER_RESTART: NewcomerRole = { startsInOutage: false, callsMs: 500 };
 
 /**
- * Restarts the server as planned, and starts new client processes after each restart. A slow machine delays the later
+ * Restarts the server as planned, and starts new client processes during and after the outages. A slow machine delays the later
  * restarts, so that the time between two of them never shrinks.
  *
  * @param runEnded - The keys are sampled until it resolves.
@@ -23,18 +26,27 @@ const SAMPLE_EVERY_MS = 10;
 export async function injectRestarts(
   plan: readonly PlannedRestart[],
   server: RealServer,
-  spawnNewcomer: () => Newcomer,
+  spawnNewcomer: (role: NewcomerRole) => Newcomer,
   runEnded: Promise<unknown>,
 ): Promise<Restart[]> {
   const restarts: Restart[] = [];
   let samples: Sample[] = [];
-  for (const { afterMs, downMs, newcomerDelaysMs } of plan) {
+  for (const { afterMs, downMs, hasOutageNewcomer, newcomerDelaysMs } of plan) {
     // Loading takes longer than the keys need to come back, so it happens before the restart.
-    const newcomers = newcomerDelaysMs.map((delayMs) => ({ delayMs, ...spawnNewcomer() }));
-    const loading = newcomers.map(({ loaded }) => loaded);
+    const newcomers = newcomerDelaysMs.map((delayMs) => ({
+      delayMs,
+      ...spawnNewcomer(AFTER_RESTART),
+    }));
+    // It goes on until its pause is over.
+    const inOutage = hasOutageNewcomer
+      ? spawnNewcomer({ startsInOutage: true, callsMs: downMs + NEWCOMERS_WITHIN_MS })
+      : undefined;
+    const loading = [...newcomers.map(({ loaded }) => loaded), inOutage?.loaded];
     await sampleUntil(Promise.all([sleep(afterMs), ...loading]), server, samples);
     await server.kill();
     const killedMs = Date.now();
+    inOutage?.start();
+    await inOutage?.untilAsked();
     await sleep(downMs);
     await server.restart();
     samples = [];

@@ -12,7 +12,7 @@ import { LINE_TTL_MS } from "../../../../packages/core/src/lua/scripts.generated
 import { isExcused, listReturnsMs, type Restart } from "./excuses.ts";
 import { type Injected, inject, type Targets, wakeAll } from "./faults.ts";
 import { onMessage } from "./lines.ts";
-import type { Broken, ClientReport, Told } from "./messages.ts";
+import type { Broken, ClientReport, NewcomerRole, Told } from "./messages.ts";
 import { type OverlapDetector, startOverlapDetector } from "./overlap-detector.ts";
 import { drawPlan, drawRestarts } from "./plan.ts";
 import type { ChaosReport } from "./report.ts";
@@ -76,9 +76,9 @@ export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
     Array.from({ length: CLIENTS }, () => Promise.all(servers.map((server) => tcpProxy(server)))),
   );
   const workers: CrewMember[] = [];
-  const addClient = (targets: readonly { url: string }[]): CrewMember => {
+  const addClient = (targets: readonly { url: string }[], newcomer?: NewcomerRole): CrewMember => {
     const urls = targets.map(({ url }) => url);
-    const worker = startClient(wish, workers.length, urls, overlapDetector);
+    const worker = startClient(wish, workers.length, urls, overlapDetector, newcomer);
     workers.push(worker);
     return worker;
   };
@@ -87,7 +87,7 @@ export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
     const listTargets = () => ({ servers, links, clients: workers.map(({ child }) => child) });
     const [injected] = await Promise.all([
       wish.scenario === "lost-data"
-        ? loseData(wish, servers[0] as RealServer, () => addClient(servers))
+        ? loseData(wish, servers[0] as RealServer, (role) => addClient(servers, role))
         : injectFaults(wish, listTargets()),
       sleep(wish.seconds * SECOND),
     ]);
@@ -116,7 +116,7 @@ async function injectFaults(wish: ChaosWish, targets: Targets): Promise<Applied>
 async function loseData(
   { seed, seconds }: ChaosWish,
   server: RealServer,
-  spawnNewcomer: () => Newcomer,
+  spawnNewcomer: (role: NewcomerRole) => Newcomer,
 ): Promise<Applied> {
   const durationMs = seconds * SECOND;
   const plan = drawRestarts(seed, { durationMs, ttlMs: TTL_MS });
@@ -139,21 +139,21 @@ function startClient(
   client: number,
   urls: readonly string[],
   detector: OverlapDetector,
+  newcomer: NewcomerRole | undefined,
 ): CrewMember {
   const { seed, broken, restartGuard } = wish;
   const { stayLimitsMs, waitsMs, unstoppableShare } = chooseScenario(wish);
-  const isNewcomer = client >= CLIENTS;
   const told: Told = {
     client,
     urls,
     detectorPort: detector.port,
-    tasks: isNewcomer ? 1 : TASKS,
+    tasks: newcomer ? 1 : TASKS,
     ttlMs: TTL_MS,
     nodeTimeoutMs: NODE_TIMEOUT_MS,
-    stayLimitsMs: isNewcomer ? NEWCOMER_STAY_LIMITS_MS : stayLimitsMs,
+    stayLimitsMs: newcomer ? NEWCOMER_STAY_LIMITS_MS : stayLimitsMs,
     waitsMs,
     unstoppableShare,
-    isNewcomer,
+    newcomer,
     seed: seed * CLIENTS + client,
     broken: client === 0 ? broken : undefined,
     restartGuard,
@@ -180,7 +180,13 @@ function startClient(
     pollUntil(`client ${client} is ready`, isReady, { timeoutMs: CLIENTS_START_WITHIN_MS }),
     ended.then(failAtOnce),
   ]);
-  return { child, ended, loaded, start: () => detector.tellToStart(client) };
+  const hasAsked = () => detector.asked.has(client);
+  const untilAsked = () =>
+    pollUntil(`client ${client} has asked`, hasAsked, {
+      timeoutMs: CLIENTS_START_WITHIN_MS,
+      intervalMs: 5,
+    });
+  return { child, ended, loaded, untilAsked, start: () => detector.tellToStart(client) };
 }
 
 function failAtOnce({ complaints }: ClientEnd): void {
@@ -221,7 +227,7 @@ async function keysLeft(servers: readonly RealServer[]): Promise<string[]> {
 
 function createReport(
   wish: ChaosWish,
-  { occupancy, won }: OverlapDetector,
+  { occupancy, won, asked }: OverlapDetector,
   { counts, outages, restarts }: Applied,
   ends: readonly ClientEnd[],
   orphans: readonly string[],
@@ -243,6 +249,7 @@ function createReport(
     excused: occupancy.overlaps.filter((overlap) => isExcused(overlap, restarts)),
     unstoppable: occupancy.stays.filter(({ isUnstoppable }) => isUnstoppable).length,
     newcomers: ends.length - CLIENTS,
+    outageNewcomers: asked.size,
     returnsMs: listReturnsMs(occupancy.stays, restarts),
     wonInOutages,
     outages: outages.length,
