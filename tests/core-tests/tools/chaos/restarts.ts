@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { RealServer } from "@redlatch/test-servers";
+import type { RealServer, TcpProxy } from "@redlatch/test-servers";
 import type { Restart, Sample } from "./excuses.ts";
 import { type NewcomerRole, RESOURCES } from "./messages.ts";
 import { NEWCOMERS_WITHIN_MS, type PlannedRestart } from "./plan.ts";
@@ -15,17 +15,21 @@ export interface Newcomer {
 
 const NAMES = [...new Set(RESOURCES.flat())];
 const SAMPLE_EVERY_MS = 10;
+/** Holders get their replies this late while they race a process from the outage, so that they are usually slower. */
+const HOLDER_DELAY_MS = 30;
 const AFTER_RESTART: NewcomerRole = { startsInOutage: false, callsMs: 500 };
 
 /**
  * Restarts the server as planned, and starts new client processes during and after the outages. A slow machine delays the later
  * restarts, so that the time between two of them never shrinks.
  *
+ * @param links - The connections of the processes that run from the beginning.
  * @param runEnded - The keys are sampled until it resolves.
  */
 export async function injectRestarts(
   plan: readonly PlannedRestart[],
   server: RealServer,
+  links: readonly TcpProxy[],
   spawnNewcomer: (role: NewcomerRole) => Newcomer,
   runEnded: Promise<unknown>,
 ): Promise<Restart[]> {
@@ -45,14 +49,18 @@ export async function injectRestarts(
     await sampleUntil(Promise.all([sleep(afterMs), ...loading]), server, samples);
     await server.kill();
     const killedMs = Date.now();
-    inOutage?.start();
-    await inOutage?.untilAsked();
+    if (inOutage) {
+      for (const link of links) link.delay(HOLDER_DELAY_MS);
+      inOutage.start();
+      await inOutage.untilAsked();
+    }
     await sleep(downMs);
     await server.restart();
     samples = [];
     restarts.push({ killedMs, readyMs: Date.now(), samples });
     const starting = newcomers.map(({ delayMs, start }) => sleep(delayMs).then(start));
     await sampleUntil(Promise.all([sleep(NEWCOMERS_WITHIN_MS), ...starting]), server, samples);
+    await Promise.all(links.map((link) => link.heal()));
   }
   await sampleUntil(runEnded, server, samples);
   return restarts;

@@ -87,7 +87,7 @@ export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
     const listTargets = () => ({ servers, links, clients: workers.map(({ child }) => child) });
     const [injected] = await Promise.all([
       wish.scenario === "lost-data"
-        ? loseData(wish, servers[0] as RealServer, (role) => addClient(servers, role))
+        ? loseData(wish, listTargets(), (role) => addClient(servers, role))
         : injectFaults(wish, listTargets()),
       sleep(wish.seconds * SECOND),
     ]);
@@ -115,12 +115,19 @@ async function injectFaults(wish: ChaosWish, targets: Targets): Promise<Applied>
 
 async function loseData(
   { seed, seconds }: ChaosWish,
-  server: RealServer,
+  { servers, links }: Targets,
   spawnNewcomer: (role: NewcomerRole) => Newcomer,
 ): Promise<Applied> {
   const durationMs = seconds * SECOND;
   const plan = drawRestarts(seed, { durationMs, ttlMs: TTL_MS });
-  const restarts = await injectRestarts(plan, server, spawnNewcomer, sleep(durationMs));
+  const server = servers[0] as RealServer;
+  const restarts = await injectRestarts(
+    plan,
+    server,
+    links.flat(),
+    spawnNewcomer,
+    sleep(durationMs),
+  );
   return { counts: { restart: restarts.length }, outages: [], restarts };
 }
 
