@@ -1,4 +1,4 @@
-import type { Contact, Grant, History } from "../history.ts";
+import type { Contact, Exchange, Grant, History } from "../history.ts";
 import { listEarlier, type Run } from "../runs.ts";
 import {
   CONNECTED_MS,
@@ -81,11 +81,13 @@ function findExpiryMs(history: History, grant: Grant, earlier: Acquaintance): nu
 
 /** Of commands that overlap, an adapter need only watch the first. */
 function findLastAnswerMs(history: History, contact: Contact): number {
-  const answered = history
-    .listAnswered(contact.run, Infinity, "ok", "ABSTAINS")
-    .filter((exchange) => exchange.contact === contact && exchange.kind !== "probe");
-  const last = answered.at(-1);
-  return answered.find(({ answeredMs }) => last && answeredMs >= last.sentMs)?.sentMs ?? -Infinity;
+  const isRelevant = (exchange: Exchange) =>
+    exchange.contact === contact && exchange.kind !== "probe";
+  const last = history.listAnswered(contact.run, Infinity, "ok", "ABSTAINS").findLast(isRelevant);
+  if (!last) return -Infinity;
+  const overlapsLast = (exchange: Exchange) =>
+    isRelevant(exchange) && exchange.answeredMs >= last.sentMs;
+  return (history.exchanges.find(overlapsLast) ?? last).sentMs;
 }
 
 /** When the holders have had their time. A process cannot know of a loading that goes on long after it has looked. */
