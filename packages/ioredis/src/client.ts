@@ -57,6 +57,11 @@ export interface Driver extends IoredisClient {
     readonly sentinels?: readonly Address[];
     readonly sentinelCommandTimeout?: number;
   };
+  /**
+   * Set by `disconnect()` and `quit()`. Undocumented. Without it, a holder whose client of ioredis 5 was closed in an
+   * outage goes on reconnecting, which can keep the process alive.
+   */
+  readonly manuallyClosing?: boolean;
   /** Only a Cluster has them. Undocumented, so only name.ts and this file read them. */
   readonly startupNodes?: readonly (string | number | Address)[];
   /**

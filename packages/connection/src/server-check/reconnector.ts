@@ -47,7 +47,7 @@ export class Reconnector {
 
   get #isNeeded(): boolean {
     const client = this.#client;
-    if (!this.#servers.hasHolders || !client.isOpen) return false;
+    if (!this.#servers.hasHolders || !client.isOpen || client.isClosing?.()) return false;
     // A cluster of node-redis has a client for each master, and decides itself when to reconnect or replace that.
     if (client.isInCluster && !client.hasSeveralMasters) return false;
     return !canFallBack(client, this.#connection.failureCause);

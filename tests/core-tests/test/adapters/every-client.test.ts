@@ -405,6 +405,21 @@ it.concurrent("a process ends soon after it has closed its clients, even if serv
   test.expect(await outcome(end, 15_000)).toEqual([0, null]);
 });
 
+it.concurrent("holders that wait for their servers do not keep a process alive after it has closed its clients", async (test) => {
+  await using ownWatched = await startSentinel();
+  await using ownCluster = await startCluster(1);
+  const masters = [ownWatched.servers[0], ownCluster.servers[0]!] as const;
+  const ports = [masters[0].port, ownWatched.sentinel.port, masters[1].port];
+  const { says, end, proceed } = await startProgram("close-in-outage", ports, test);
+  await says("holding");
+  await Promise.all(masters.map((master) => master.kill()));
+  // Long enough for further attempts to connect.
+  await sleep(1_000);
+  proceed();
+  await says("closed");
+  test.expect(await outcome(end, 30_000)).toEqual([0, null]);
+});
+
 describe.each([true, false])("behind a lazy Proxy (binds methods: %s)", (binds) => {
   const wrap = <Client extends object>(client: Client) => lazy(() => client, binds);
 
