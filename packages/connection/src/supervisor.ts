@@ -8,7 +8,7 @@ import { isWorkerd, perRequest } from "./runtime/per-request.ts";
 import { Sender } from "./sender.ts";
 import { KnownServers } from "./server-check/known-servers.ts";
 import { Reconnector } from "./server-check/reconnector.ts";
-import { ServerChecks } from "./server-check/server-checks.ts";
+import { findMasterAddress, ServerChecks } from "./server-check/server-checks.ts";
 import { Subscriber } from "./subscriber.ts";
 
 /** The connections that an adapter keeps beside one client of the user. All nodes of that client share them. */
@@ -41,7 +41,7 @@ export class Supervisor {
           checks?.add(adopted);
           if (previous) this.#subscriber().reopen();
         },
-        onFailure: (cause) => servers.noteFailedConnection(cause),
+        onFailure: (cause) => servers.noteFailedConnection(cause, findMasterAddress(client)),
         onClose: () => this.#reconnector?.start(),
         onServerLost: () => this.#reconnector?.start(),
       });
@@ -85,7 +85,9 @@ export class Supervisor {
 
   /** Call it when the user's client reports an error of its connection. */
   noteFailedConnection(cause: unknown): void {
-    this.#servers.noteFailedConnection(cause);
+    // While our own connection works, the server is not down.
+    if (this.#isWorkerd || this.#sender().connection.current?.isReady) return;
+    this.#servers.noteFailedConnection(cause, findMasterAddress(this.#client));
   }
 
   /** Call it when the user's client has a socket, but may have to wait until the server has loaded its data. */

@@ -53,7 +53,7 @@ export class FakeConnection implements Connection {
   isReady = false;
   notReady: string | undefined;
   findMaster?: (key: string) => KnownMaster | undefined;
-  findShard?: (key: string) => string | undefined;
+  findAddress?: (key: string) => string | undefined;
   closeCount = 0;
   readonly startedMs = performance.now();
   readonly sent: { command: Command; key: string }[] = [];

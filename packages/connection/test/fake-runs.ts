@@ -89,7 +89,7 @@ export async function connectToCluster() {
   });
   const masters = new Map<string, KnownMaster>();
   connected.first.findMaster = (key) => masters.get(key);
-  connected.first.findShard = (key) => masters.get(key)?.address;
+  connected.first.findAddress = (key) => masters.get(key)?.address;
   /** Returns a function that ends the connection to this master. */
   const place = (key: string, address: string, server: FakeServer) => {
     let endMs = Infinity;

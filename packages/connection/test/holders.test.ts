@@ -74,6 +74,19 @@ it("a server that is down is tried every 100 ms, and the holder hears of the new
   expect(vi.getTimerCount()).toBe(0);
 });
 
+it("another failed attempt to connect does not delay the next one of the holders", async () => {
+  const { client, connections, lose, supervisor, listener } = await hold();
+  client.server = refusing();
+  lose();
+  await pass(50);
+  supervisor.open();
+  await pass();
+  expect(connections).toHaveLength(3);
+  client.server = startRun("new");
+  await pass(50);
+  expect(listener).toHaveBeenCalledOnce();
+});
+
 it.each(["the holder has gone", "the client is closed"])(
   "a server that is down is no longer tried when %s",
   async (reason) => {

@@ -92,6 +92,29 @@ it.each([
   },
 );
 
+it("the failure of one master does not pause the first lock on another new one", async () => {
+  const { lock, place } = await connectToCluster();
+  const failing = startRun("first");
+  const endLoading = reject(failing, LOADING);
+  place("a", "host:1", failing);
+  place("b", "host:2", startRun("second"));
+  await lock("a");
+  endLoading();
+  expect(await lock("a")).toBeGreaterThanOrEqual(HOLDERS_FIRST_MS);
+  expect(await lock("b")).toBe(0);
+});
+
+it("an error of the user's client counts only while there is no connection for locks", async () => {
+  const [connected, disconnected] = [
+    await connectTo(startRun("a")),
+    await connectTo(startRun("b")),
+  ];
+  disconnected.supervisor.close();
+  for (const { supervisor } of [connected, disconnected])
+    supervisor.noteFailedConnection(new Error("connect ECONNREFUSED"));
+  expect([await connected.lock(), await disconnected.lock()]).toEqual([0, HOLDERS_FIRST_MS]);
+});
+
 it("behind the Cluster client of a custom driver, the time for holders begins when the master accepts keys", async () => {
   const master = startRun("first", { mode: "cluster" });
   const endOutage = reject(master, "An error was signalled by the server - ClusterDown: down");

@@ -9,7 +9,7 @@ import { unrefSubscriber } from "./sockets/unref.ts";
 /** Sends commands through a Cluster, which follows redirections, or straight to one of its masters. */
 export function routeCluster(
   cluster: Driver,
-): Pick<Connection, "send" | "findMaster" | "findShard" | "subscribe"> {
+): Pick<Connection, "send" | "findMaster" | "findAddress" | "subscribe"> {
   const masters = new WeakMap<Driver, KnownMaster>();
   const getMaster = (node: Driver): KnownMaster => {
     if (!masters.has(node)) masters.set(node, followMaster(node));
@@ -29,7 +29,7 @@ export function routeCluster(
   return {
     send: (command) => send(cluster, command),
     // ioredis does not document `slots`. Without it, the Cluster routes all commands.
-    ...(Array.isArray(cluster.slots) && { findMaster, findShard: findAddress }),
+    ...(Array.isArray(cluster.slots) && { findMaster, findAddress }),
     async subscribe(channel) {
       await cluster.subscribe(channel).catch(reportLoss);
       unrefSubscriber(cluster);

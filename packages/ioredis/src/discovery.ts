@@ -59,7 +59,7 @@ class Discovery {
       send: (command, key) => current.send(command, key),
       ...(current.findMaster && {
         findMaster: (key) => current.findMaster?.(key),
-        findShard: (key) => current.findShard?.(key),
+        findAddress: (key) => current.findAddress?.(key),
       }),
       subscribe: (channel) => current.subscribe(channel),
       unsubscribe: (channel) => current.unsubscribe(channel),

@@ -76,7 +76,9 @@ export class Router {
     for (const event of ["error", "node-error"])
       driver.on(event, (cause) => {
         this.#cause = removePassword(cause);
-        this.#servers.noteFailedConnection(cause);
+        // Once a cluster knows its masters, an error may concern only one of them.
+        if (!isCluster(driver) || driver.masters.length === 0)
+          this.#servers.noteFailedConnection(cause);
         this.#search().stop?.();
       });
     // A sentinel emits no error if its master refuses a connection.

@@ -15,7 +15,7 @@ it.each(drivers)(
     );
     await client.connect();
     const node = nodeRedisNode(client);
-    const redlock = new Redlock([node], { nodeTimeoutMs: 10_000 });
+    const redlock = new Redlock([node], { nodeTimeoutMs: 10_000, restartGuard: false });
     redlock.on("nodeFailed", () => {});
     onTestFinished(() => redlock.close());
 

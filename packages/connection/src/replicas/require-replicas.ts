@@ -37,7 +37,10 @@ function awaitReplicas(
     return master && replicated.get(master);
   };
   return {
-    ...(connection.findMaster && { findMaster, findShard: (key) => connection.findShard?.(key) }),
+    ...(connection.findMaster && {
+      findMaster,
+      findAddress: (key) => connection.findAddress?.(key),
+    }),
     subscribe: (channel) => connection.subscribe(channel),
     unsubscribe: (channel) => connection.unsubscribe(channel),
     close: () => connection.close(),

@@ -84,7 +84,7 @@ export class CheckedServer implements Contact {
 
   /** Notes that the server has rejected a command because its Cluster is down. */
   noteClusterDown(): void {
-    this.#servers.noteOutage();
+    this.#servers.noteOutage(this.#master.address);
     this.#history.noteClusterDown();
   }
 
@@ -205,7 +205,7 @@ export class CheckedServer implements Contact {
 
   /** Reads until the server is ready, because the time for holders counts from then. */
   #followLoading(key: string): void {
-    this.#servers.noteOutage();
+    this.#servers.noteOutage(this.#master.address);
     this.#history.noteLoading(this.#clock.monotonicMs());
     this.#cancelRepeat?.();
     this.#cancelRepeat = startBackgroundTimer(this.#clock, POLL_MS, () => {

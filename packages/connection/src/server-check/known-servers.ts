@@ -30,7 +30,8 @@ export class KnownServers {
   #key: string | undefined;
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
-  #hasSeenOutage = false;
+  /** The masters of a Cluster that were unavailable before their first reading. Undefined stands for the whole node. */
+  readonly #outages = new Set<string | undefined>();
   /** When a connection has last failed because its server was loading its data. */
   #loadingMs = -Infinity;
 
@@ -66,15 +67,17 @@ export class KnownServers {
   /**
    * Notes that the node was unavailable. A server that is read for the first time after that, and has just become ready,
    * may have restarted, so its holders get their time.
+   *
+   * @param address - Set if it concerns only one master of a Cluster.
    */
-  noteOutage(): void {
-    this.#hasSeenOutage = true;
+  noteOutage(address?: string): void {
+    if (!this.#histories.get(address)?.run) this.#outages.add(address);
   }
 
   /** Notes that a connection was refused or lost. A refused login is no outage. */
-  noteFailedConnection(cause: unknown): void {
+  noteFailedConnection(cause: unknown, address?: string): void {
     if (isLoginRefused(cause, { hasCredentials: false })) return;
-    this.noteOutage();
+    this.noteOutage(address);
     if (isLoading(cause)) this.#loadingMs = this.clock.monotonicMs();
   }
 
@@ -100,7 +103,7 @@ export class KnownServers {
    * @param sinceMs - A master at another address counts only if it was in contact after this time.
    */
   chooseRestartOptions(history: ServerHistory, contact: Contact, sinceMs: number): string[] {
-    if (this.#hasSeenOutage && !history.run) return ["abstains", "1"];
+    if (!history.run && this.#hasSeenOutage(history)) return ["abstains", "1"];
     if (history.mayHaveChanged(contact)) {
       if (!history.run) return ["abstains", "1"];
       const ids = [history.run.id, ...this.#otherShards];
@@ -122,7 +125,7 @@ export class KnownServers {
     const isNewMaster = run.replicationId !== history.run?.replicationId;
     const { replacedMs } = history;
     history.noteLoading(this.#loadingMs);
-    history.noteRun(run, contact, { hasSeenOutage: this.#hasSeenOutage });
+    history.noteRun(run, contact, { hasSeenOutage: this.#hasSeenOutage(history) });
     const formers = isNewMaster && run.formerMasterId ? this.#followFailover(history, run) : [];
     if (history.replacedMs === replacedMs) return;
     this.#tellHolders([history, ...formers].map(({ address }) => address));
@@ -150,6 +153,10 @@ export class KnownServers {
     for (const other of formers) successor.noteSuccession(other);
     if (former) this.#delete(former);
     return formers;
+  }
+
+  #hasSeenOutage({ address }: ServerHistory): boolean {
+    return this.#outages.has(undefined) || this.#outages.has(address);
   }
 
   #listOthers(history: ServerHistory): ServerHistory[] {

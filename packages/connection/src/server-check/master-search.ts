@@ -8,7 +8,7 @@ import type { ServerChecks } from "./server-checks.ts";
 export class MasterSearch {
   readonly cluster: Connection;
   readonly #checks: ServerChecks;
-  /** The shards with a probe in flight. */
+  /** The addresses with a probe in flight. */
   readonly #probed = new Set<string | undefined>();
 
   constructor(cluster: Connection, checks: ServerChecks) {
@@ -19,12 +19,12 @@ export class MasterSearch {
   /** Sends one probe for each unread master, however many keys it has. */
   tryMasters(keys: readonly string[]): "unread" | "known" {
     if (!this.cluster.findMaster) return "known";
-    const keyByShard = new Map(keys.map((key) => [this.cluster.findShard?.(key), key]));
-    const unread = [...keyByShard].filter(([, key]) => !this.#hasReadMaster(key));
-    for (const [shard, key] of unread) {
-      if (this.#probed.has(shard)) continue;
-      this.#probed.add(shard);
-      this.#probeAndRead(key).then(() => this.#probed.delete(shard));
+    const keyByAddress = new Map(keys.map((key) => [this.cluster.findAddress?.(key), key]));
+    const unread = [...keyByAddress].filter(([, key]) => !this.#hasReadMaster(key));
+    for (const [address, key] of unread) {
+      if (this.#probed.has(address)) continue;
+      this.#probed.add(address);
+      this.#probeAndRead(key).then(() => this.#probed.delete(address));
     }
     return unread.length > 0 ? "unread" : "known";
   }

@@ -24,6 +24,10 @@ const SAMPLE_EVERY_MS = 10;
 const saysClusterIsDown = (error: unknown): boolean =>
   /CLUSTERDOWN|cluster is down/i.test(errorText(error));
 
+/** The address of a client that leads to one master of a Cluster, as those of node-redis do. Otherwise undefined. */
+export const findMasterAddress = (client: UserClient): string | undefined =>
+  client.isInCluster && !client.hasSeveralMasters ? client.name : undefined;
+
 /** Finds the server that a command goes to, so that it is checked before it grants a lock. */
 export class ServerChecks {
   readonly #client: UserClient;
@@ -69,9 +73,12 @@ export class ServerChecks {
   }
 
   /** Call it with the error of each command, which may be the sign of an outage. */
-  noteError(connection: OwnConnection, error: unknown): void {
+  noteError(connection: OwnConnection, key: string, error: unknown): void {
     const isClusterDown = saysClusterIsDown(error);
-    if (isClusterDown || isLoading(error) || isConnectionLost(error)) this.#servers.noteOutage();
+    if (isClusterDown || isLoading(error) || isConnectionLost(error)) {
+      const address = connection.driver.findAddress?.(key) ?? findMasterAddress(this.#client);
+      this.#servers.noteOutage(address);
+    }
     if (this.#isCluster) return;
     if (isClusterDown) this.#findServer(connection).noteClusterDown();
     if (this.#client.hasSeveralMasters && !isNotSent(error))
@@ -127,9 +134,8 @@ export class ServerChecks {
   #findServer(connection: OwnConnection): CheckedServer {
     const known = this.#checked.get(connection);
     if (known && !known.isObsolete) return known;
-    const { isInCluster, name } = this.#client;
     return this.#add(connection, {
-      address: isInCluster ? name : undefined,
+      address: findMasterAddress(this.#client),
       send: (command, key) => connection.driver.send(command, key),
       readEndMs: () => connection.silentSinceMs,
       isLost: () => !connection.driver.isReady,

@@ -5,7 +5,7 @@ import type {
   KnownMaster,
   UserClient,
 } from "../../../../packages/connection/src/index.ts";
-import { findReachable, type Run } from "./runs.ts";
+import { findAddress, findReachable, type Run } from "./runs.ts";
 import { createLossError, type Network, Socket } from "./socket.ts";
 
 /** The keys of the locks. Outside a Cluster, both are on the shard of the first. */
@@ -26,7 +26,7 @@ export function createClient(network: Network, isInCluster: boolean): UserClient
     send: () => Promise.reject(new Error("there is no connection to fall back on")),
     connect(events) {
       const onFailure = (cause: unknown): void => {
-        network.history.noteFailure(network.clock.monotonicMs());
+        network.history.failures.push({ atMs: network.clock.monotonicMs(), address: undefined });
         events.onFailure(cause);
       };
       return (isInCluster ? connectToCluster : connectToServer)(network, { ...events, onFailure });
@@ -110,7 +110,7 @@ function connectToCluster(network: Network, events: ConnectionEvents): Connectio
     },
     send,
     findMaster: (key) => masters.get(key),
-    findShard: (key) => key,
+    findAddress: (key) => findAddress(network.runs, key, network.clock.monotonicMs()),
     close() {
       state = "closed";
       for (const { socket } of masters.values()) socket.close();

@@ -71,8 +71,8 @@ export class History {
   readonly exchanges: Exchange[] = [];
   /** The reading that has arrived first. Its key chooses the checked shard. */
   firstReading: Exchange | undefined;
-  /** When the driver has first reported a refused or lost connection, as an event or as the error of an acquisition. */
-  #failedMs = Infinity;
+  /** The refused and lost connections that the driver has reported: to one master of a Cluster, or to the whole node. */
+  readonly failures: { readonly atMs: number; readonly address: string | undefined }[] = [];
   readonly grants: Grant[] = [];
   readonly pauses: Pause[] = [];
   /** When a holder was told that the server of a key was replaced. */
@@ -100,17 +100,18 @@ export class History {
       .sort((first, second) => first.answeredMs - second.answeredMs);
   }
 
-  /** When the process had its first sign of an outage, from a connection or one of these commands. Else Infinity. */
-  findOutageMs(kinds: readonly CommandKind[]): number {
-    const rejected = this.exchanges.filter(
-      ({ kind, outcome }) =>
-        kinds.includes(kind) && (outcome === "LOADING" || outcome === "CLUSTERDOWN"),
+  /** When a connection, or a command of these kinds, first showed an outage at the address of a run. Else Infinity. */
+  findOutageMs({ address }: Run, kinds: readonly CommandKind[]): number {
+    const failures = this.failures.filter((failure) =>
+      [undefined, address].includes(failure.address),
     );
-    return Math.min(this.#failedMs, ...rejected.map(({ answeredMs }) => answeredMs));
-  }
-
-  noteFailure(atMs: number): void {
-    this.#failedMs = Math.min(this.#failedMs, atMs);
+    const rejected = this.exchanges
+      .filter(({ contact, kind }) => contact.run.address === address && kinds.includes(kind))
+      .filter(({ outcome }) => outcome === "LOADING" || outcome === "CLUSTERDOWN");
+    return Math.min(
+      ...failures.map(({ atMs }) => atMs),
+      ...rejected.map(({ answeredMs }) => answeredMs),
+    );
   }
 
   /** Since when a socket has given no sign of life. */

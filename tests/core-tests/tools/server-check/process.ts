@@ -3,7 +3,7 @@ import type * as connection from "../../../../packages/connection/src/index.ts";
 import { errorFields } from "../../../../packages/core/src/base/error-kinds.ts";
 import { createClient, KEYS } from "./driver.ts";
 import type { Exchange, Period, Traits } from "./history.ts";
-import type { Run } from "./runs.ts";
+import { findAddress, type Run } from "./runs.ts";
 import type { Network } from "./socket.ts";
 
 export type Build = Pick<typeof connection, "KnownServers" | "Supervisor">;
@@ -85,7 +85,7 @@ export class Process {
   }
 
   async #ask(key: string): Promise<void> {
-    const { clock, chance, history } = this.#network;
+    const { clock, chance, runs, history } = this.#network;
     const { pauseMs, waits } = history.traits;
     const calledMs = this.#calledMs.get(key) ?? clock.monotonicMs();
     if (waits) this.#calledMs.set(key, calledMs);
@@ -102,7 +102,8 @@ export class Process {
 
     const answer = { atMs: clock.monotonicMs(), calledMs: waits ? calledMs : Infinity };
     const { quarantinedMs, isConnectionLost } = errorFields(reply);
-    if (isConnectionLost) history.noteFailure(answer.atMs);
+    if (isConnectionLost)
+      history.failures.push({ atMs: answer.atMs, address: findAddress(runs, key, answer.atMs) });
     if (quarantinedMs !== undefined) {
       const untilMs = answer.atMs + quarantinedMs;
       history.pauses.push({ ...answer, shard: this.#findShard(key), untilMs });

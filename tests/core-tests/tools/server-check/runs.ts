@@ -76,6 +76,16 @@ export const findReachable = (
 ): Run | undefined =>
   runs.find((run) => run.shard === shard && run.reachableMs <= nowMs && nowMs < run.endMs);
 
+/** The address under which a Cluster lists the master of a shard, also while that is down. */
+export function findAddress(
+  runs: readonly Run[],
+  shard: string,
+  nowMs: number,
+): string | undefined {
+  const ofShard = runs.filter((run) => run.shard === shard);
+  return (ofShard.findLast(({ reachableMs }) => reachableMs <= nowMs) ?? ofShard[0])?.address;
+}
+
 /** The runs of the same shard before this one, the latest first. */
 export const listEarlier = ({ previous }: Run): Run[] =>
   previous ? [previous, ...listEarlier(previous)] : [];

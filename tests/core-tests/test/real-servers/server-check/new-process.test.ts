@@ -31,7 +31,7 @@ import { restartSlowly, saveSnapshot, slowLoading } from "./slow-loading.ts";
 /** For how long a master answers CLUSTERDOWN after its start. */
 const CLUSTER_START_MS = 2_000;
 /** After a loading of this length, the uptime does not show that a server has just become ready. */
-const LONG_LOADING_MS = 14_000;
+const LONG_LOADING_MS = 11_000;
 
 const POLLING = { intervalMs: 50, timeoutMs: 45_000 };
 
@@ -93,16 +93,17 @@ describe.concurrent("a process that starts during an outage", () => {
     },
   );
 
-  it.for(kinds)(
+  // Only ioredis has a ready check, which could hide the loading.
+  it.for(clientKinds.filter(({ kind, isNewest }) => isNewest || kind.includes("ioredis")))(
     "over $kind, a process that starts while its server loads data for long leaves the first 2 seconds to the holders",
     async (kind, context) => {
       const { server, ports } = await deploy(context, kind, slowLoading(LONG_LOADING_MS));
       await saveSnapshot(server);
-      const granting = sleep(LONG_LOADING_MS - 3_000).then(() =>
+      const granting = sleep(LONG_LOADING_MS - 4_000).then(() =>
         keepAsking(startProcess(context, kind.open(ports))),
       );
       const [loadingMs, grantedMs] = await Promise.all([restartSlowly(server), granting]);
-      context.expect(grantedMs - loadingMs).toBeGreaterThan(HOLDERS_FIRST_MS);
+      context.expect(grantedMs - loadingMs).toBeGreaterThan(untilHoldersHadTimeMs(kind));
     },
   );
 

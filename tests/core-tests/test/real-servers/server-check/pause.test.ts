@@ -317,15 +317,15 @@ describe.concurrent("no needless pause", () => {
     { route: "directly", hasProxy: false },
     { route: "through a proxy", hasProxy: true },
   ])(
-    "a process that starts before its server and connects $route does not pause",
+    "a process that starts before its server and connects $route pauses only for the holders",
     async ({ hasProxy }, context) => {
       const server = await startServer(context);
       await server.kill();
       await using proxy = await tcpProxy(server);
-      const answer = ask(connect(context, hasProxy ? proxy : server), "a");
+      const refusal = readRefusal(connect(context, hasProxy ? proxy : server));
       await sleep(3_000);
       await server.restart();
-      context.expect(await answer).toBe("granted");
+      context.expect((await refusal).quarantinedMs).toBeLessThanOrEqual(HOLDERS_FIRST_MS);
     },
   );
 

@@ -191,14 +191,14 @@ describe.concurrent("a full LRU cache", () => {
 
 // The first master has the slot of the tag `b`, and the last one has that of `a`.
 describe.concurrent.each(drivers)("a Cluster over $driver", ({ open }) => {
-  it("a restarted master pauses in a process that has used it, but not in one that has only used another master", async (context) => {
+  it("a restarted master pauses in a process that has used it, but not in one whose first attempt there succeeds", async (context) => {
     const masters = await startMasters(context);
     const [user, stranger] = await Promise.all([open(context, masters), open(context, masters)]);
     await useLock(stranger, "{a}earlier");
     await useLock(user, "{b}earlier");
     await masters[0].restart();
-    const answers = await Promise.all([ask(user, "{b}1"), ask(stranger, "{b}2")]);
-    context.expect(answers).toEqual(["quarantined", "granted"]);
+    context.expect(await ask(user, "{b}1")).toBe("quarantined");
+    context.expect(await ask(stranger, "{b}2")).toBe("granted");
   });
 
   it("by default, a master that stays down also stops the extensions on other masters", async (context) => {

@@ -14,8 +14,8 @@ const RULES: readonly Mutation[] = [
     name: "the doubt about a server that was never read",
     violates: ["expiry", "holders first"],
     where: "KnownServers.chooseRestartOptions",
-    anchor: 'return ["abstains", "1"];',
-    replacement: "return [];",
+    anchor: 'if (!$history.run) return ["abstains", "1"];',
+    replacement: "if (!$history.run) return [];",
   },
   {
     // In a Cluster, the successor of a master has an address without a history.
@@ -125,7 +125,7 @@ const RULES: readonly Mutation[] = [
     // Holders need time to put their keys back, also after a long outage.
     name: "the time for holders",
     violates: ["holders first"],
-    where: "CheckedServer.#pauseLeftMs",
+    where: "ServerHistory.holdersFirstUntilMs",
     anchor: "+ HOLDERS_FIRST_MS",
     replacement: "",
   },
@@ -142,7 +142,7 @@ const RULES: readonly Mutation[] = [
     name: "the memory of LOADING",
     violates: ["holders first"],
     where: "CheckedServer.#followLoading",
-    anchor: "this.#history.noteLoading();",
+    anchor: "this.#history.noteLoading(this.#clock.monotonicMs());",
     replacement: "",
   },
   {
@@ -206,7 +206,7 @@ const RULES: readonly Mutation[] = [
     name: "the doubt about the first lock after an outage",
     violates: ["holders first"],
     where: "KnownServers.chooseRestartOptions",
-    anchor: "this.#hasSeenOutage && !$history.run",
+    anchor: "this.#hasSeenOutage($history)",
     replacement: "false",
   },
   {
@@ -222,7 +222,7 @@ const RULES: readonly Mutation[] = [
     name: "a refused connection as a sign of an outage",
     violates: ["holders first"],
     where: "KnownServers.noteFailedConnection",
-    anchor: "this.noteOutage();",
+    anchor: "this.noteOutage($address);",
     replacement: "",
   },
   {
@@ -231,14 +231,6 @@ const RULES: readonly Mutation[] = [
     violates: ["holders first"],
     where: "CheckedServer.noteClusterDown",
     anchor: "this.#history.noteClusterDown();",
-    replacement: "",
-  },
-  {
-    // A failed attempt of a command must not delay the holders' next one.
-    name: "the holders' own pace",
-    violates: ["notice"],
-    where: "LockConnection.reconnect",
-    anchor: "this.#failedAttemptMs = undefined;",
     replacement: "",
   },
   {
@@ -254,8 +246,16 @@ const RULES: readonly Mutation[] = [
     name: "a probe for each lost master",
     violates: ["notice"],
     where: "MasterSearch.tryMasters",
-    anchor: "this.cluster.findShard?.($key)",
+    anchor: "this.cluster.findAddress?.($key)",
     replacement: "undefined",
+  },
+  {
+    // The failure of one master says nothing about the others.
+    name: "the limit of an outage to its master",
+    violates: ["needless pause"],
+    where: "KnownServers.#hasSeenOutage",
+    anchor: "this.#outages.has(address)",
+    replacement: "this.#outages.size > 0",
   },
 ];
 

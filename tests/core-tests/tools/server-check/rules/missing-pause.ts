@@ -63,7 +63,7 @@ function hasSeenOutage(history: History, { exchange }: Grant): boolean {
     .some(({ kind }) => kind === "acquisition");
   return (
     wasDown ||
-    history.findOutageMs(["reading", "acquisition"]) < (reading?.answeredMs ?? exchange.sentMs)
+    history.findOutageMs(run, ["reading", "acquisition"]) < (reading?.answeredMs ?? exchange.sentMs)
   );
 }
 

@@ -29,7 +29,8 @@ function findLimitMs(history: History, pause: Pause, run: Run): number {
   const contacts = history.contacts.filter((contact) => earlier.includes(contact.run));
   if (!reading) return -Infinity;
   const holdersFirstMs = findLatestReadyMs(history, pause, reading) + HOLDERS_FIRST_MS;
-  const hasSeenOutage = history.findOutageMs(["reading", "acquisition", "probe"]) <= pause.atMs;
+  const hasSeenOutage =
+    history.findOutageMs(run, ["reading", "acquisition", "probe"]) <= pause.atMs;
   if (contacts.length === 0) return hasSeenOutage ? holdersFirstMs : -Infinity;
 
   const { pauseMs } = history.traits;
