@@ -1,5 +1,10 @@
 import type { Command, SendOptions } from "@redlatch/core";
-import type { RedisNode, ReplacementListener } from "@redlatch/core/internal";
+import {
+  isLoading,
+  isServerError,
+  type RedisNode,
+  type ReplacementListener,
+} from "@redlatch/core/internal";
 import type { UserClient } from "./driver.ts";
 import { type CloseOptions, LockConnection } from "./replacement/lock-connection.ts";
 import type { Replication } from "./replicas/replication.ts";
@@ -85,7 +90,8 @@ export class Supervisor {
 
   /** Call it when the user's client reports an error of its connection. */
   noteFailedConnection(cause: unknown): void {
-    // While our own connection works, the server is not down.
+    // The server is not down if it has rejected a command of the greeting, or while our own connection works.
+    if (isServerError(cause) && !isLoading(cause)) return;
     if (this.#isWorkerd || this.#sender().connection.current?.isReady) return;
     this.#servers.noteFailedConnection(cause, findMasterAddress(this.#client));
   }

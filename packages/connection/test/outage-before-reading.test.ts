@@ -115,6 +115,13 @@ it("an error of the user's client counts only while there is no connection for l
   expect([await connected.lock(), await disconnected.lock()]).toEqual([0, HOLDERS_FIRST_MS]);
 });
 
+it("a command that the server rejects in the greeting of the user's client is no outage", async () => {
+  const { supervisor, attempt } = await connectTo(startRun("first"));
+  supervisor.close();
+  supervisor.noteFailedConnection(new Error("ERR unknown command 'himport'"));
+  expect(await attempt("a")).toBe(1);
+});
+
 it("behind the Cluster client of a custom driver, the time for holders begins when the master accepts keys", async () => {
   const master = startRun("first", { mode: "cluster" });
   const endOutage = reject(master, "An error was signalled by the server - ClusterDown: down");
