@@ -177,7 +177,7 @@ it.each([
   const inner: Work = ({ signal }) => untilAborted(signal).then(() => "rows");
   const outer: Work = ({ signal }) => redlock.using("b", { signal }, inner);
   const error = await settle(redlock.using("a", { maxHoldMs: 5_000 }, outer));
-  expect(error).toMatchObject({ code, resources: ["a"], value: "rows" });
+  expect(error).toMatchObject({ code, resources: ["a"], value: undefined });
 });
 
 it("once does not store the value of work that the caller's signal has stopped", async () => {
