@@ -92,7 +92,7 @@ for (const harness of allAdapters(10_000)) {
         controller.abort(reason);
         return signal.reason;
       });
-      expect(await result).toBe(reason);
+      await expect(result).rejects.toMatchObject({ code: "ABORTED", value: reason, cause: reason });
       await bed.expectNothingLeft();
     });
   });
