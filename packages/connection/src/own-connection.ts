@@ -18,6 +18,8 @@ export interface ConnectionListeners {
 interface WatchedCommand {
   readonly key: string;
   readonly sentMs: number;
+  /** When it was sent, or when a command that was ahead of it last got an answer. */
+  unansweredSinceMs: number;
   /** Whether the driver has given up on it. It then stays watched until any command gets an answer. */
   isGivenUp: boolean;
 }
@@ -82,7 +84,7 @@ export class OwnConnection {
     return this.#pendingCount;
   }
 
-  /** One unanswered command. Other answers prove nothing: in a Cluster they may come from other masters. */
+  /** One unanswered command. Answers to later ones prove nothing: in a Cluster they may come from other masters. */
   get watched(): Readonly<WatchedCommand> | undefined {
     return this.#watched;
   }
@@ -104,16 +106,17 @@ export class OwnConnection {
     onError: (error: unknown) => unknown,
   ): Promise<unknown> {
     const isWatched = !this.#watched;
-    this.#watched ??= { key, sentMs, isGivenUp: false };
+    this.#watched ??= { key, sentMs, unansweredSinceMs: sentMs, isGivenUp: false };
+    const watchedAtSend = this.#watched;
     this.#pendingCount++;
     return answer.then(
       (reply) => {
         if (isWatched) this.onAnswer?.(key, sentMs);
-        this.#endCommand({ isWatched, isAnswered: true });
+        this.#endCommand(watchedAtSend, { isWatched, isAnswered: true });
         return reply;
       },
       (error) => {
-        this.#endCommand({ isWatched, isAnswered: !isUnanswered(error) });
+        this.#endCommand(watchedAtSend, { isWatched, isAnswered: !isUnanswered(error) });
         return onError(error);
       },
     );
@@ -140,11 +143,17 @@ export class OwnConnection {
     this.#listeners.onClose?.();
   }
 
-  #endCommand({ isWatched, isAnswered }: { isWatched: boolean; isAnswered: boolean }): void {
+  #endCommand(
+    watchedAtSend: WatchedCommand,
+    { isWatched, isAnswered }: { isWatched: boolean; isAnswered: boolean },
+  ): void {
     const watched = this.#watched;
     if (watched && (isWatched || watched.isGivenUp)) {
       if (isAnswered) this.#watched = undefined;
       else watched.isGivenUp = true;
+    } else if (watched && watched !== watchedAtSend && isAnswered) {
+      // This command was ahead of the watched one, which is only waiting for its turn.
+      watched.unansweredSinceMs = this.#clock.monotonicMs();
     }
     this.#pendingCount--;
     // The close is delayed, because the node must not count as ordered while the core handles this answer.
