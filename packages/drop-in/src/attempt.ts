@@ -25,7 +25,7 @@ export const untilVerdict: WaitForVotes = (round) => round.until(decideVerdict);
 /** Sets the keys of a claim on all servers. Undoes that unless it leads to a lease. */
 export async function attempt(claim: Claim, waitForVotes: WaitForVotes): Promise<Lease | Failure> {
   const start = readClocks(systemClock);
-  const round = claim.acquire(0);
+  const round = claim.acquire({ connectMs: 0 });
   await waitForVotes(round);
   const lease = Lease.ifWon(claim, round, start);
   if (lease) return lease;

@@ -5,6 +5,7 @@ import { findBlockingPauseMs } from "../nodes/server-check.ts";
 import type { Turn } from "../queue/turn.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
+import type { Overtime } from "../quorum/timed-round.ts";
 import { longestBackoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Engine } from "./engine.ts";
@@ -66,6 +67,11 @@ export abstract class Call {
   /** Whether the call keeps waiting if an attempt fails. It then has time to save commands when it undoes that. */
   get keepsWaiting(): boolean {
     return false;
+  }
+
+  /** How long the next round may go on after its timeouts. Only a `TryCall` differs from the default. */
+  chooseOvertime(): Overtime | undefined {
+    return undefined;
   }
 
   /** Adds the line of waiters to the commands that set the keys. Only a `LineCall` respects the line. */

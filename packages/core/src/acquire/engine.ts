@@ -22,7 +22,7 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
-  /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would time out. */
+  /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would block the process. */
   readonly pauseTimer: SharedTimer;
   /** Calls of `using`, from their wait to their release. */
   readonly runningWork: WaitGroup;

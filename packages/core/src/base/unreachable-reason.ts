@@ -1,4 +1,4 @@
-import { isFull, needsOtherConfiguration } from "./error-kinds.ts";
+import { isBehindBacklog, isFull, needsOtherConfiguration } from "./error-kinds.ts";
 import type { Vote } from "./vote.ts";
 
 /**
@@ -10,8 +10,8 @@ import type { Vote } from "./vote.ts";
  * - `full_server`: a server is out of memory, or so full that it may evict the lock. Free some memory.
  * - `outage`: servers are down, slow, or fail in any other way. A wrong address looks the same. Try again later.
  * - `pause`: servers abstain after a restart or failover. Try again after the `quarantinedMs` of their votes.
- * - `busy_process`: a majority granted the lock, but it expired before this process could use it. Start fewer calls
- *   concurrently, or raise `ttlMs`.
+ * - `busy_process`: the call has waited for half of its TTL behind this process' earlier commands, or its lock expired
+ *   before this process could use it. Start fewer calls concurrently, or raise `ttlMs`.
  *
  * If nodes fail for different reasons, the first in this list wins. Waiting does not fix the first three.
  */
@@ -23,7 +23,7 @@ export function findUnreachableReason(votes: readonly Vote[]): UnreachableReason
   const failures = votes.filter((vote) => vote.outcome === "failed");
   if (failures.some(({ cause }) => needsOtherConfiguration(cause))) return "configuration";
   if (failures.some(({ cause }) => isFull(cause))) return "full_server";
-  const isPause =
-    failures.length > 0 && failures.every(({ quarantinedMs }) => quarantinedMs !== undefined);
-  return isPause ? "pause" : "outage";
+  const others = failures.filter(({ cause }) => !isBehindBacklog(cause));
+  if (others.length === 0) return failures.length > 0 ? "busy_process" : "outage";
+  return others.every(({ quarantinedMs }) => quarantinedMs !== undefined) ? "pause" : "outage";
 }

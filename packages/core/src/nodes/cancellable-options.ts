@@ -67,7 +67,8 @@ export class CancellableOptions extends CommandOptions {
     this.#knownScripts.noteLoss();
   }
 
-  override noteSend(): void {
+  override noteSend(node: RedisNode, serial: number): void {
+    super.noteSend(node, serial);
     this.#sentMs = this.#target.clock.monotonicMs();
     this.#scheduleCancellation();
   }

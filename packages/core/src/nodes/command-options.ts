@@ -1,4 +1,4 @@
-import type { Acquisition, SendOptions, ServerCheck } from "../base/redis-node.ts";
+import type { Acquisition, RedisNode, SendOptions, ServerCheck } from "../base/redis-node.ts";
 import type { ScriptForm } from "./script.ts";
 
 /** What a driver receives in addition to a command. */
@@ -8,6 +8,9 @@ export class CommandOptions implements SendOptions {
   serverCheck: ServerCheck | undefined;
   /** Called when a command is sent again, because the node did not know its script. */
   onResend: (() => void) | undefined;
+  #keepsSerials = false;
+  /** By node. Usually no command is sent after `keepSerials`, and there is no map. */
+  #serials: Map<RedisNode, number> | undefined;
   #controller: AbortController | undefined;
   #reason: Error | undefined;
 
@@ -33,8 +36,22 @@ export class CommandOptions implements SendOptions {
   /** Called when the node has replied NOSCRIPT. */
   noteUnknownScript(): void {}
 
-  /** Called when the command is passed to the driver. */
-  noteSend(): void {}
+  /** Called when a command is passed to the driver. */
+  noteSend(node: RedisNode, serial: number): void {
+    if (!this.#keepsSerials) return;
+    this.#serials ??= new Map();
+    this.#serials.set(node, serial);
+  }
+
+  /** Remembers the serial numbers of all further commands: those that were held back, or are sent again. */
+  keepSerials(): void {
+    this.#keepsSerials = true;
+  }
+
+  /** The serial number of the latest such command to a node. */
+  findSerial(node: RedisNode): number | undefined {
+    return this.#serials?.get(node);
+  }
 
   /** Aborts the signal, because nobody needs the reply any more. */
   abort(reason: Error = new Error("the answer is late")): void {

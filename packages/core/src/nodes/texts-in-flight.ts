@@ -6,20 +6,48 @@ import type { Script } from "./script.ts";
  * of its script, a thousand calls would send megabytes, and time out on the way.
  */
 
-/** By node: the hashes of the scripts whose text is on its way there. */
-const hashesByNode = new WeakMap<RedisNode, Set<string>>();
+/**
+ * A node that is not ordered may have several shards or connections, and each of them needs a text. So it gets this
+ * many, and then one more with every so many commands.
+ */
+const UNORDERED_TEXTS = 32;
+
+interface Texts {
+  /** How many commands are on their way with the text. */
+  inFlight: number;
+  /** How many commands have gone without it since the last of these. */
+  hashesBehind: number;
+}
+
+/** By node, and by the hash of a script. */
+const textsByNode = new WeakMap<RedisNode, Map<string, Texts>>();
+
+function getTexts(node: RedisNode, { sha }: Script): Texts {
+  const byHash = textsByNode.get(node) ?? new Map<string, Texts>();
+  const texts = byHash.get(sha) ?? { inFlight: 0, hashesBehind: 0 };
+  textsByNode.set(node, byHash.set(sha, texts));
+  return texts;
+}
 
 /** Notes that a command brings the text of a script to a node, until that command is answered or fails. */
-export function noteTextInFlight(node: RedisNode, { sha }: Script, answer: Promise<unknown>): void {
-  const hashes = hashesByNode.get(node) ?? new Set();
-  hashes.add(sha);
-  hashesByNode.set(node, hashes);
+export function noteTextInFlight(node: RedisNode, script: Script, answer: Promise<unknown>): void {
+  const texts = getTexts(node, script);
+  texts.inFlight++;
+  texts.hashesBehind = 0;
   const forget = (): void => {
-    hashes.delete(sha);
+    texts.inFlight--;
   };
   answer.then(forget, forget);
 }
 
-/** Whether a command that is sent now reaches the node after the text of this script. */
-export const isBehindText = (node: RedisNode, { sha }: Script): boolean =>
-  node.ordered === true && hashesByNode.get(node)?.has(sha) === true;
+/** Notes that a command is repeated with the hash, because it is behind the text. */
+export function noteHashBehindText(node: RedisNode, script: Script): void {
+  getTexts(node, script).hashesBehind++;
+}
+
+/** Whether a command that is sent now will probably reach its server after the text of this script. */
+export function isBehindText(node: RedisNode, script: Script): boolean {
+  const { inFlight, hashesBehind } = getTexts(node, script);
+  if (node.ordered) return inFlight > 0;
+  return inFlight >= UNORDERED_TEXTS && hashesBehind < UNORDERED_TEXTS;
+}

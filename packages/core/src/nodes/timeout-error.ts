@@ -1,3 +1,4 @@
+import { markOwnError } from "../base/error-kinds.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { Settings } from "../base/settings.ts";
 
@@ -13,6 +14,12 @@ export function timeoutError(
   if (advice) message += ` (${advice})`;
   if (notReady) message += `: ${notReady}`;
   return new Error(message);
+}
+
+/** The error of a node that has spent all the time on earlier commands. */
+export function backlogError(waitedMs: number): Error {
+  const message = `still answering earlier commands after ${Math.ceil(waitedMs)} ms (start fewer calls concurrently, or raise ttlMs)`;
+  return markOwnError(new Error(message), "backlog");
 }
 
 /** Names the options that give an attempt more time to connect, if that would help. */

@@ -65,9 +65,9 @@ async function countFailures(calls: number, options: RedlockOptions = {}): Promi
   return results.filter(({ status }) => status === "rejected").length;
 }
 
-it("a batch of once fails if its values take too long to send, unless it is smaller or has a longer timeout", async () => {
+it("a batch of once fails if its values take half of the TTL to send, unless it is smaller or has a longer TTL", async () => {
   useFakeTimers();
-  expect(await run(countFailures(200))).toBeGreaterThan(0);
-  expect(await run(countFailures(20))).toBe(0);
-  expect(await run(countFailures(200, { nodeTimeoutMs: 5_000, ttlMs: 25_000 }))).toBe(0);
+  expect(await run(countFailures(1_000))).toBeGreaterThan(0);
+  expect(await run(countFailures(200))).toBe(0);
+  expect(await run(countFailures(1_000, { ttlMs: 40_000 }))).toBe(0);
 });

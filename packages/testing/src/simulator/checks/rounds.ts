@@ -155,7 +155,8 @@ export class Rounds {
     const { token, granted, answered, errors } = attempt;
     const against = answered.size - granted.size + errors.size;
     const isClear = granted.size >= this.#quorum || against > this.#tooMany;
-    if (!isClear || attempt.isVoteHeldBack || !this.#undecided.has(attempt)) return;
+    const countsAllAnswers = !attempt.isVoteHeldBack && !attempt.hasLateAnswer;
+    if (!isClear || !countsAllAnswers || !this.#undecided.has(attempt)) return;
     const message = `does not decide ${token}: ${granted.size} for, ${against} against`;
     this.#world.violate("decision", `${process.id} ${message}`);
   }

@@ -84,6 +84,8 @@ export interface Attempt {
   readonly abstaining: Set<SimulatedNode>;
   /** Whether a node had its keys already: that vote counts once the nodes have been compared. */
   isVoteHeldBack: boolean;
+  /** Whether an answer may have come after its node's timeout, while other nodes had more time for their backlog. */
+  hasLateAnswer: boolean;
   /** The options of the lease. Undefined if another client got it by a hand-over. */
   terms: Terms | undefined;
   /** When holding began, by the monotonic clock of its process. */
@@ -189,6 +191,7 @@ export class Attempts {
       errors: new Set(),
       abstaining: new Set(),
       isVoteHeldBack: false,
+      hasLateAnswer: false,
       terms: undefined,
       heldSinceMs: process.clock.monotonicNowMs(),
       holdLimitMs: Infinity,

@@ -1,6 +1,7 @@
 import type { Process } from "../clients/process.ts";
 import type { World } from "../world.ts";
 import type { Attempt } from "./attempts.ts";
+import { Periods } from "./periods.ts";
 
 /** The calls that a client may wait for. */
 export type OperationKind =
@@ -26,6 +27,8 @@ export interface Operation {
   readonly monotonicMs: number;
   /** How long it may take, in milliseconds during which the process runs. */
   boundMs: number;
+  /** When its commands may have waited behind others that were answered. That time comes on top of `boundMs`. */
+  backlog: Periods | undefined;
   /** How long it may wait, by the monotonic clock. */
   readonly waitMs: number;
   /** Whether other calls of its process come first, and when this last was so. */
@@ -80,6 +83,7 @@ export class Operations {
       calledMs: this.#world.nowMs,
       monotonicMs: process.clock.monotonicNowMs(),
       boundMs: boundMs + SLACK_MS,
+      backlog: new Periods(),
       waitMs,
       isBlocked: false,
       heldUpMs: 0,
@@ -98,6 +102,15 @@ export class Operations {
       else this.#queues.set(process, [operation]);
     }
     return operation;
+  }
+
+  /** A node has answered a command of this process. Until now, later commands may have waited behind it. */
+  noteAnswer(process: Process, sentAtMs: number): void {
+    for (const { process: caller, backlog, calledMs, waitMs } of this.#open) {
+      if (caller !== process) continue;
+      // Before `waitMs` is over, a longer round only leaves time for fewer attempts.
+      backlog?.add(Math.max(sentAtMs, calledMs + waitMs), this.#world.nowMs);
+    }
   }
 
   /** The promise of a call has settled. */
@@ -141,7 +154,8 @@ export class Operations {
       const waits = operation.kind === "acquire" || operation.kind === "tryAcquire";
       if (operation.process !== process || !waits) continue;
       const boundMs = process.ranMs - operation.startedMs + SLACK_MS;
-      operation.boundMs = Math.min(operation.boundMs, boundMs);
+      operation.boundMs = Math.min(findBoundMs(operation), boundMs);
+      operation.backlog = undefined;
     }
   }
 
@@ -161,7 +175,9 @@ export class Operations {
     }
   }
 
-  #expectInTime({ process, kind, keys, startedMs, boundMs }: Operation): boolean {
+  #expectInTime(operation: Operation): boolean {
+    const { process, kind, keys, startedMs } = operation;
+    const boundMs = findBoundMs(operation);
     const tookMs = process.ranMs - startedMs;
     if (tookMs <= boundMs) return true;
     const what = `${process.id}'s ${kind} of ${keys.join("+")}`;
@@ -170,6 +186,8 @@ export class Operations {
     return false;
   }
 }
+
+const findBoundMs = ({ boundMs, backlog }: Operation): number => boundMs + (backlog?.totalMs ?? 0);
 
 /**
  * Returns whether an earlier call has to get its keys first: it does not wait for a key that the later one does not

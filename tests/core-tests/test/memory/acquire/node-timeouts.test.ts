@@ -12,25 +12,29 @@ function stall({ servers, clock }: Deployment, ms: number): void {
   }
 }
 
+/** Without this option, a try waits longer in any case. */
+const TIMEOUT = { nodeTimeoutMs: 500 };
 const UNREACHABLE = { code: "QUORUM_UNREACHABLE" };
 
 it.each(KINDS)("a %s waits twice as long for servers that are being connected", async (kind) => {
   const world = new Deployment(3);
   stall(world, 900);
-  const call = createLock(kind, world.redlock({}, connecting)).tryUsing(() => {});
+  const call = createLock(kind, world.redlock(TIMEOUT, connecting)).tryUsing(() => {});
   expect(await world.run(call)).toMatchObject({ ran: true });
 });
 
 it("connected servers get one timeout", async () => {
   const world = new Deployment(3);
   stall(world, 900);
-  await expect(world.run(world.redlock().tryAcquire("a"))).rejects.toMatchObject(UNREACHABLE);
+  await expect(world.run(world.redlock(TIMEOUT).tryAcquire("a"))).rejects.toMatchObject(
+    UNREACHABLE,
+  );
 });
 
 it("tryAcquire ends after two timeouts if no connection opens", async () => {
   const world = new Deployment(3);
   stall(world, 60_000);
-  const call = world.redlock({}, connecting).tryAcquire("a");
+  const call = world.redlock(TIMEOUT, connecting).tryAcquire("a");
   await expect(world.clock.runUntil(call, 1_010)).rejects.toMatchObject(UNREACHABLE);
 });
 

@@ -214,7 +214,7 @@ it("keys that stay for minHoldMs count as held, even if their release has failed
 it("a grant that arrives after the answer to its undo is released at once, even on a node that keeps the order", async () => {
   const setup = createSetup(1);
   Object.assign(setup.node(0), { ordered: true }).fault = only("acquire", late(setup.clock, 600));
-  await setup.failure(setup.redlock().tryAcquire("a"));
+  await setup.failure(setup.redlock({ nodeTimeoutMs: 500 }).tryAcquire("a"));
   await setup.clock.advance(150);
   expect(setup.sent("release")).toHaveLength(2);
   expect(setup.values()).toEqual([null]);

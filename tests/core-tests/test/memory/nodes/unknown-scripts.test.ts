@@ -21,9 +21,9 @@ function setUp(adapt = (node: RedisNode) => node) {
   return { world, sent, redlock: world.redlock({}, (node) => counting(adapt(node))) };
 }
 
-async function runBatch(world: Deployment, redlock: Redlock) {
+async function runBatch(world: Deployment, redlock: Redlock, names = NAMES) {
   const results = await world.run(
-    Promise.all(NAMES.map((name) => redlock.tryUsing(name, () => {}))),
+    Promise.all(names.map((name) => redlock.tryUsing(name, () => {}))),
   );
   expect(results.map(({ ran }) => ran)).not.toContain(false);
 }
@@ -37,10 +37,26 @@ it("a batch sends the text of a script once, each time that the server has lost 
   expect(sent.texts).toBe(2);
 });
 
-it("each call of a batch sends the text to a node that does not keep the order of commands", async () => {
+it("each call of a small batch sends the text to a node that does not keep the order of commands", async () => {
   const { world, sent, redlock } = setUp((node) => ({ ...node, ordered: false }));
   await runBatch(world, redlock);
   expect(sent).toEqual({ texts: 20, hashes: 20 });
+});
+
+it("few calls of a large batch send the text to a Cluster, even if its shards answer one after the other", async () => {
+  const shards = [memoryNode(), memoryNode(), memoryNode()];
+  const { world, sent, redlock } = setUp((node) => ({
+    ...node,
+    ordered: false,
+    async send(command, options) {
+      const shard = Number(options.key.split(":").at(-1)) % shards.length;
+      await world.sleep(10 + shard);
+      return (shards[shard] ?? node).send(command, options);
+    },
+  }));
+  const names = Array.from({ length: 900 }, (_, index) => `job:${index}`);
+  await runBatch(world, redlock, names);
+  expect(sent.texts).toBeLessThan(150);
 });
 
 it("a batch repeats a hash only once behind a proxy that has a server for each key", async () => {

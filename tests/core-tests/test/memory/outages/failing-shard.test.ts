@@ -27,7 +27,7 @@ function openRedlock(extras: Partial<RedisNode> = { colocate: (key) => key }): R
   const server = memoryNode();
   const send: RedisNode["send"] = (command, { key, acquisition }) =>
     (key.includes("{bad}") && fault?.(acquisition !== undefined)) || server.send(command);
-  return new Redlock([{ name: "cluster", send, ...extras }]);
+  return new Redlock([{ name: "cluster", send, ...extras }], { nodeTimeoutMs: 500 });
 }
 
 beforeEach(() => {

@@ -42,7 +42,7 @@ it("a late grant gets no further release while its undo waits behind it on the s
   const node = setup.node(0);
   node.fault = only(["acquire", "release"], late(setup.clock, 700));
   const redlock = new core.Redlock([{ ...node, ordered: true }], { clock: setup.clock });
-  await setup.failure(redlock.tryAcquire("a"));
+  await setup.failure(redlock.tryAcquire("a", { nodeTimeoutMs: 500 }));
   await setup.clock.advance(2_000);
   expect(setup.sent("release")).toHaveLength(1);
 });

@@ -98,7 +98,7 @@ it("a release is confirmed if its command leaves only after a long task", async 
 it("a process that was busy learns half a timeout later that no node answers", async () => {
   const setup = createSetup();
   for (const { memory } of setup.nodes) memory.hang();
-  const trying = setup.redlock().tryAcquire("a");
+  const trying = setup.redlock({ nodeTimeoutMs: 500 }).tryAcquire("a");
   await setup.clock.settle();
   compute(setup, 2_000);
   expect(await setup.failure(trying)).toMatchObject({ code: "QUORUM_UNREACHABLE" });
