@@ -24,7 +24,7 @@ import {
   passOnSignalReads,
   peekRemainingMs,
   peekSignal,
-  unwrapAbort,
+  replaceAbortError,
 } from "./outer-lease.ts";
 import { Scope } from "./scope.ts";
 import { anySignal, throwIfAborted } from "./signals.ts";
@@ -134,9 +134,10 @@ class Reentrant {
       if (error)
         throw result.ran ? error.copy().withValue(result.value, { isNested: true }) : error.copy();
       return result;
-    } catch (error) {
+    } catch (caught) {
+      const error = replaceAbortError(caught, leases);
       noteThrown(error, leases);
-      throw unwrapAbort(error, leases);
+      throw error;
     } finally {
       for (const hold of held.values()) hold.giveBack();
     }

@@ -9,6 +9,7 @@ import {
 import { isNodeListRefusal } from "@redlatch/core/internal";
 import type { Connection } from "../connection/connect.ts";
 import { mismatchError } from "../connection/node-list-mismatch.ts";
+import { ExitError } from "../errors/exit-error.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { retryAfterQuarantine } from "./after-quarantine.ts";
 import { explainDenial, type LockKind } from "./explain-denial.ts";
@@ -52,6 +53,8 @@ export async function useLock(
     if (wait === 0) return await tryLock();
     return await lock.using({ ...settings, waitMs: wait }, work);
   } catch (error) {
+    // The work's own report of a loss has that loss as its cause, so the call has replaced it.
+    if (isRedlockError(error) && error.workError instanceof ExitError) throw error.workError;
     if (isRedlockError(error, "RESOURCE_HELD")) return undefined;
     if (isNodeListRefusal(error)) throw mismatchError();
     throw explainDenial(error, chooseKind(options), connection);

@@ -31,7 +31,7 @@ it("the download frees its lock after a minute if its client stops reading", asy
   const stalled = new Writable({ highWaterMark: 1, write() {} });
   const failure = download(redlock, open, stalled).catch((error) => error);
   await clock.advance(61_000);
-  expect(await failure).toMatchObject({ cause: { code: "HOLD_LIMIT" } });
+  expect(await failure).toMatchObject({ code: "HOLD_LIMIT" });
   expect((await clock.runUntil(redlock.inspect("archive"))).verdict).toBe("free");
 });
 

@@ -1,5 +1,11 @@
+/* How to recognise the errors that work throws because its signal has aborted. */
+
 /** As in axios, got, node-fetch and openai. A bundler may append a number. Not AWS' `TransactionCanceledException`. */
 const CANCELLED_NAME = /AbortError|CanceledError/;
+
+/** Whether an error is the reason of an abort, or wraps it, as the errors of Node.js do. */
+export const isCausedBy = (error: unknown, reason: unknown): boolean =>
+  error === reason || Object(error).cause === reason;
 
 /**
  * Guesses whether an error is a library's own for a cancelled call. One with a cause is not: it may be the AbortError
