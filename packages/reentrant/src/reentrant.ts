@@ -9,6 +9,7 @@ import {
 } from "@redlatch/core";
 import {
   getRedlockState,
+  markWorkStarted,
   normalizeResources,
   readWorkArguments,
   refuseLazyValue,
@@ -169,6 +170,8 @@ class Reentrant {
       const value = await this.#contexts.run(context, work, lease);
       refuseLazyValue(value, holds.keys());
       return value;
+    } catch (error) {
+      throw markWorkStarted(error);
     } finally {
       scope.end();
       await Hold.close([...holds.values()]);

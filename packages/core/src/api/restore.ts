@@ -66,8 +66,11 @@ export async function restore(
     const leftMs = quorumRemainingMs(votes, nodes);
     const deadline = deadlineAfter(start, leftMs, driftFactor);
     const validityMs = remainingMs(deadline, readClocks(nodeGroup.clock));
-    if (majority === "no" || validityMs <= 0)
-      throw new LeaseLostError(resources, describeLoss(handle, majority, start), votes);
+    if (majority === "no" || validityMs <= 0) {
+      const error = new LeaseLostError(resources, describeLoss(handle, majority, start), votes);
+      // This process has never had the lease.
+      throw Object.assign(error, { workStarted: false });
+    }
 
     claim.hold();
     const heldSince = localHeldSince(handle, start, leftMs);

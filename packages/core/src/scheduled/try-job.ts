@@ -18,14 +18,10 @@ export async function tryJob<Value>(
   work: Work<Value>,
   tries = 1,
 ): Promise<TryUsingResult<Value>> {
-  let hasBegun = false;
   try {
-    return await redlock.tryUsing(name, options, (lease) => {
-      hasBegun = true;
-      return work(lease);
-    });
+    return await redlock.tryUsing(name, options, work);
   } catch (error) {
-    if (hasBegun || !wasGranted(error) || tries === MOST_TRIES) throw error;
+    if (!wasGrantedTooLate(error) || tries === MOST_TRIES) throw error;
     const result = await tryJob(redlock, name, options, work, tries + 1);
     // The holder may be the key of our earlier try, so "overlap" could be false.
     if (!result.ran) throw error;
@@ -33,9 +29,9 @@ export async function tryJob<Value>(
   }
 }
 
-/** Whether most votes granted the lock, so that the error does not come from an outage. */
-function wasGranted(error: unknown): boolean {
-  if (!isRedlockError(error, "QUORUM_UNREACHABLE")) return false;
+/** Whether the work has not begun although most votes granted the lock, which rules out an outage. */
+function wasGrantedTooLate(error: unknown): boolean {
+  if (!isRedlockError(error, "QUORUM_UNREACHABLE") || error.workStarted) return false;
   const grants = error.votes.filter((vote) => vote.outcome === "granted");
   return grants.length > error.votes.length / 2;
 }
