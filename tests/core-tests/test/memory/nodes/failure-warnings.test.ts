@@ -312,7 +312,7 @@ it("a stall and an outage during a wait are not blamed on the line", async () =>
   waiter.on("nodeFailed", () => {});
   await redlock.acquire("a", { ttlMs: 600_000 });
   for (const node of nodes) node.hang();
-  const refusal = waiter.acquire("a").catch((error) => error.code);
+  const refusal = waiter.acquire("a", { waitMs: 10_000 }).catch((error) => error.code);
   await vi.advanceTimersByTimeAsync(300);
   vi.setSystemTime(Date.now() + 60_000);
   await vi.advanceTimersByTimeAsync(300);
