@@ -65,7 +65,9 @@ it("run says who holds the lock after it has waited, but with --held-exit-code 0
     expect(results).toEqual([
       {
         code: 75,
-        text: expect.stringMatching(/^redlatch: skipped after 1s: "job" is held by somebody .*\n$/),
+        text: expect.stringMatching(
+          /^redlatch: skipped after 1s \(--wait\): "job" is held by somebody .*\n$/,
+        ),
       },
       { code: 0, text: "" },
       {

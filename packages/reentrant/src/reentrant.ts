@@ -11,6 +11,7 @@ import {
   getRedlockState,
   markWorkStarted,
   normalizeResources,
+  noteTimeout,
   readWorkArguments,
   refuseLazyValue,
   type WorkArguments,
@@ -117,12 +118,14 @@ class Reentrant {
       throw new TypeError(
         "a nested call needs a fencing token: give the outer call { fencing: true }",
       );
+    const startMs = clock.monotonicMs();
     const wait = { clock, waitMs: isTry ? 0 : waitMs, signal };
     if (!(await Hold.borrow([...held.values()], wait))) {
       throwIfAborted(signal);
       const remainingMs = peekRemainingMs(firstLease);
       if (isTry) return { ran: false, remainingMs };
-      throw new ResourceHeldError([...held.keys()], [], { remainingMs });
+      const error = new ResourceHeldError([...held.keys()], [], { remainingMs });
+      throw waitMs > 0 ? noteTimeout(error, clock.monotonicMs() - startMs) : error;
     }
     const earlierReads = leases.map(countSignalReads);
     try {

@@ -160,7 +160,7 @@ async function run(
     const result = await useLock(connection, resource, options, terminal, work);
     if (result !== undefined) return result;
     if (shouldExplainSkip(options, terminal)) {
-      const when = options.wait ? ` after ${formatDuration(options.wait)}` : "";
+      const when = options.wait ? ` after ${formatDuration(options.wait)} (--wait)` : "";
       const holders = await describeHolders(connection, resource, options.permits);
       say(terminal, `skipped${when}: ${holders}`);
     }

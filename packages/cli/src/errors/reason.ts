@@ -8,10 +8,11 @@ export function reasonText(cause: Error): string {
   return withoutSecrets(translateOptions(text));
 }
 
-/** Replaces the library's options with those of the command line, in the advice of the adapters' `abstention.ts`. */
+/** Replaces the library's options with those of the command line, in timeouts and in the advice of `abstention.ts`. */
 export const translateOptions = (message: string): string =>
   message
     .replaceAll("with restartGuard: false", "with REDLATCH_RESTART_GUARD=off")
+    .replaceAll(" ms (waitMs)", " ms (--wait)")
     .replaceAll("set allowEviction", "pass --allow-eviction to run or elect");
 
 /** Hides the user and the password in what follows the `//` of an address. The core may have cut it before its `@`. */

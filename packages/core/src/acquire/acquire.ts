@@ -38,7 +38,10 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
     turn.request();
     for (;;) {
       // A call can lose its turn again before it resumes.
-      while (!turn.tryBegin(wait)) await turn.waitToBegin(wait);
+      while (!turn.tryBegin(wait)) {
+        call.noteWaiting();
+        await turn.waitToBegin(wait);
+      }
       wait.throwIfStopped();
       if (policy.needsNoLock?.()) {
         turn.giveUp();
@@ -53,15 +56,16 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
       turn.watchAttempt?.(attempting);
       const result = await attempting;
       if (result instanceof LeaseState) {
-        turn.noteAnswer();
+        call.noteGrant();
         return reportLease(call, result, call.failedAttempts + 1);
       }
       // Throws when the call is over.
       const needsPause = call.noteFailure(result);
       if (needsPause) await call.pause(result);
     }
-  } catch (error) {
+  } catch (thrown) {
     turn.giveUp();
+    const error = call.explain(thrown);
     if (policy.outerCall) policy.outerCall.failedAttempts += call.failedAttempts;
     reportRefusal(call, error);
     throw error;

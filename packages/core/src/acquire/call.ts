@@ -9,8 +9,10 @@ import type { Overtime } from "../quorum/timed-round.ts";
 import { longestBackoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Engine } from "./engine.ts";
-import { type FailedAttempt, isConclusive, isOutage } from "./failed-attempt.ts";
+import { type FailedAttempt, findOutageReason, isConclusive, isOutage } from "./failed-attempt.ts";
+import type { OutageWatch } from "./outage-times.ts";
 import { createRefusal, throwIfUnsupported } from "./refusal.ts";
+import { explainTimeout, isHeldRefusal } from "./timeout.ts";
 import type { LookupPolicy } from "./wait-policy.ts";
 
 /**
@@ -36,6 +38,8 @@ export abstract class Call {
   /** Whether the next attempt waits for slow nodes until their timeout, if the others split the vote. */
   waitsForSlowNodes = false;
   #disconnects = 0;
+  /** Undefined until the call has to wait, so that a free lock does not pay for it. */
+  #outageWatch: OutageWatch | undefined;
   readonly #place: Place | undefined;
 
   constructor(
@@ -89,12 +93,27 @@ export abstract class Call {
     this.nextPrimitive = primitive;
   }
 
+  /** Notes that the call does not get its lock immediately. */
+  noteWaiting(): void {
+    if (this.#outageWatch || !this.#canTimeOut) return;
+    const { engine, primitive, wait } = this;
+    this.#outageWatch = engine.outageTimes.watch(primitive.resources, wait.startMs);
+  }
+
+  /** Notes that the nodes have granted an attempt. */
+  noteGrant(): void {
+    this.turn.noteAnswer();
+    this.engine.outageTimes.noteAnswer(this.primitive.resources);
+  }
+
   /** Learns from a failed attempt. Returns whether to pause before the next one, or throws if the call is over. */
   noteFailure(failure: FailedAttempt): boolean {
     const { primitive, settings, policy, turn, wait } = this;
     this.previous = failure;
     this.failedAttempts++;
     if (failure.hasLostTurn) return false;
+    this.noteWaiting();
+    this.#countOutage(failure);
     if (!isOutage(failure)) turn.noteAnswer();
     turn.noteLine?.(failure.votes);
     this.#noteSlowNodes(failure.abandoned);
@@ -117,10 +136,44 @@ export abstract class Call {
   /** Ends a pause in the line at once. */
   endPause(): void {}
 
+  /** The error that the caller gets in place of the one that has ended the waiting. */
+  explain(error: unknown): unknown {
+    const { engine, settings, policy, wait } = this;
+    if (!isHeldRefusal(error, settings)) return error;
+    const held = policy.amendRefusal?.(error) ?? error;
+    if (!this.#canTimeOut) return held;
+    return explainTimeout(engine, held, wait.waitedMs(), this.#outageWatch);
+  }
+
   /** Ends the waiting, with or without a lease. */
   end(): void {
+    this.#outageWatch?.end();
     this.#place?.end(this.turn.hasLease);
     this.wait.end();
+  }
+
+  get #canTimeOut(): boolean {
+    const { policy, settings } = this;
+    return !policy.isTry && !policy.isInnerCall && settings.waitMs > 0;
+  }
+
+  /** An outage counts from the start of an attempt that has found it, until another attempt has a result. */
+  #countOutage(failure: FailedAttempt): void {
+    const { engine, primitive } = this;
+    const reason = findOutageReason(failure);
+    if (!reason) {
+      engine.outageTimes.noteAnswer(primitive.resources);
+      return;
+    }
+    const nowMs = engine.nodeGroup.clock.monotonicMs();
+    // No attempt follows the last one of a call, so it says nothing about the time after it.
+    const nextResultMs = this.policy.isTry || this.wait.leftMs() === 0 ? 0 : this.#nextResultMs();
+    engine.outageTimes.add(primitive.resources, {
+      reason,
+      votes: failure.votes,
+      sinceMs: nowMs - failure.durationMs,
+      untilMs: nowMs + nextResultMs,
+    });
   }
 
   /**

@@ -1,7 +1,9 @@
 import { type Holder, quorumSize } from "../base/tally.ts";
+import { findUnreachableReason } from "../base/unreachable-reason.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
 import type { PreviousAttempt } from "../quorum/previous-attempt.ts";
 import type { Round } from "../quorum/round.ts";
+import type { OutageReason } from "./outage-times.ts";
 
 /** Why an attempt has failed. */
 export interface FailedAttempt extends PreviousAttempt {
@@ -47,6 +49,13 @@ export const isBlockedByQuarantine = (failure: FailedAttempt): boolean =>
 /** Whether the attempt has failed because of the nodes, and not because of a holder or a competitor. */
 export const isOutage = ({ isAnswered, isOwnKey }: FailedAttempt): boolean =>
   !isAnswered || isOwnKey;
+
+/** Whether the nodes were down or paused. Undefined if the attempt has failed for any other reason. */
+export function findOutageReason(failure: FailedAttempt): OutageReason | undefined {
+  if (!isOutage(failure) || failure.expired) return undefined;
+  const reason = failure.isOwnKey ? "outage" : findUnreachableReason(failure.votes);
+  return reason === "outage" || reason === "pause" ? reason : undefined;
+}
 
 /** Whether another attempt would have failed, too: no majority has answered, or too many nodes have nothing free. */
 export function isConclusive({ isAnswered, votes, undo: { nodes } }: FailedAttempt): boolean {

@@ -1,3 +1,4 @@
+import type { ResourceHeldError } from "../base/errors.ts";
 import type { RedlockEvents } from "../base/events.ts";
 import type { Holder } from "../base/tally.ts";
 import type { Turn } from "../queue/turn.ts";
@@ -16,6 +17,10 @@ export interface WaitPolicy {
   readonly turn?: Turn | undefined;
   /** Whether the event `refused` is left out, because the caller goes on after an error with this code. */
   readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
+  /** Whether the end of its wait is not the end of the user's `waitMs`, so that its error says nothing about that. */
+  readonly isInnerCall?: boolean;
+  /** Adds what only the kind of lock knows to the error of a call that has found its lock taken. */
+  readonly amendRefusal?: (error: ResourceHeldError) => ResourceHeldError;
   /** The call with `outageWaitMs` to which this try belongs. The events describe that call. */
   readonly outerCall?: OuterCall;
 }

@@ -1,4 +1,5 @@
 import { isRefusedByOwnKey } from "../acquire/refusal.ts";
+import { explainTimeout, isHeldRefusal } from "../acquire/timeout.ts";
 import {
   isRedlockError,
   QuorumUnreachableError,
@@ -14,8 +15,10 @@ import type { Finding } from "./shared-rounds.ts";
 
 /** Resolves with the payload on which a majority agrees, or with the lease under which to create one. */
 export async function findResult(call: OnceCall): Promise<string | LeaseState> {
-  const { lock, settings, shared } = call;
+  const { engine, lock, settings, shared } = call;
   const { records } = lock;
+  // The wait consists of several inner calls, of which the last one may be a try.
+  const outageWatch = engine.outageTimes.watch(lock.resources, records.askedMs);
   // The others get the answer even if this call aborts before it comes. Its successors may have as little time left.
   records.onAgreed = (result) => shared.share(result);
   try {
@@ -34,9 +37,14 @@ export async function findResult(call: OnceCall): Promise<string | LeaseState> {
       return result.payload;
     }
     throw lock.createStoreError();
-  } catch (error) {
+  } catch (thrown) {
+    const isTimeout = isHeldRefusal(thrown, settings) && settings.waitMs > 0;
+    const waitedMs = lock.nowMs - records.askedMs;
+    const error = isTimeout ? explainTimeout(engine, thrown, waitedMs, outageWatch) : thrown;
     emitFailure(call, error);
     throw error;
+  } finally {
+    outageWatch.end();
   }
 }
 
@@ -101,7 +109,7 @@ function acquire(
 ): Promise<LeaseState | undefined> {
   const needsNoLock = (): boolean => getResult(call) !== undefined;
   const isHit = (): boolean => needsNoLock() || expectsResult(call);
-  return call.lock.acquireOrFindResult(settings, { isTry, needsNoLock, isHit });
+  return call.lock.acquireOrFindResult(settings, { isTry, isInnerCall: true, needsNoLock, isHit });
 }
 
 /** Whether the call did not get the lock in its time. The reason of an abort can be such an error, too. */

@@ -2,7 +2,7 @@ import { acquire } from "../acquire/acquire.ts";
 import { type LockDefaults, type LockKind, NamedLock } from "../api/named-lock.ts";
 import type { Redlock } from "../api/redlock.ts";
 import { getRedlockState } from "../api/redlock-state.ts";
-import { isRedlockError, ResourceHeldError } from "../base/errors.ts";
+import { ResourceHeldError } from "../base/errors.ts";
 import type { ReleaseOutcome } from "../base/events.ts";
 import { normalizeResources } from "../base/validate.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
@@ -69,21 +69,15 @@ export class ReadWriteLock<Fencing extends boolean = boolean> {
 
 /** Says so if this Redlock holds the other side of the lock. Readers and writers have separate queues. */
 function withHint(name: string, kind: LockKind): LockKind {
-  return async (engine, settings, policy) => {
-    try {
-      return await kind(engine, settings, policy);
-    } catch (error) {
-      const isHeld =
-        isRedlockError(error, "RESOURCE_HELD") &&
-        error !== settings.signal?.reason &&
-        !policy?.isTry;
-      const isLocal =
-        isHeld &&
-        engine.leases.toArray().some(({ lock }) => lock.claim.primitive.resources.includes(name));
-      throw isLocal
-        ? new ResourceHeldError(error.resources, error.votes, { ...error, isLocal })
-        : error;
-    }
+  return (engine, settings, policy) => {
+    if (policy?.isTry) return kind(engine, settings, policy);
+    const amendRefusal = (error: ResourceHeldError): ResourceHeldError => {
+      const leases = engine.leases.toArray();
+      const isLocal = leases.some(({ lock }) => lock.claim.primitive.resources.includes(name));
+      if (!isLocal) return error;
+      return new ResourceHeldError(error.resources, error.votes, { ...error, isLocal });
+    };
+    return kind(engine, settings, { ...policy, amendRefusal });
   };
 }
 

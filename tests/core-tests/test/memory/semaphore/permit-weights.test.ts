@@ -87,12 +87,12 @@ describe("a call with a weight", () => {
     const light = deployment.sleep(10).then(() => refuse(other!, 1, 20));
     const calls = [refuse(holder!, 8, 50), refuse(other!, 8, 50), light];
     const heavy = expect.stringMatching(
-      /extends it\), so fewer than the 8 permits of this call are free$/,
+      /extends it\), so fewer than the 8 permits of this call are free\. The call/,
     );
     expect(await deployment.run(Promise.all(calls))).toEqual([
       heavy,
       heavy,
-      '"s" is kept for an earlier call that needs 8 permits',
+      expect.stringMatching(/^"s" is kept for an earlier call that needs 8 permits\. The call/),
     ]);
   });
 
