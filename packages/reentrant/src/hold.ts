@@ -32,6 +32,11 @@ export class Hold {
     return this.#lease as Lease;
   }
 
+  /** Whether a nested call has it. */
+  get isLent(): boolean {
+    return this.#isLent;
+  }
+
   /** The nearest hold whose call still runs. */
   get open(): Hold | undefined {
     return this.#lease ? this : this.parent?.open;

@@ -124,7 +124,9 @@ class Reentrant {
       throwIfAborted(signal);
       const remainingMs = peekRemainingMs(firstLease);
       if (isTry) return { ran: false, remainingMs };
-      const error = new ResourceHeldError([...held.keys()], [], { remainingMs });
+      const resources = [...held.keys()];
+      const holder = { remainingMs, resource: resources.find((name) => held.get(name)?.isLent) };
+      const error = new ResourceHeldError(resources, [], holder);
       throw waitMs > 0 ? noteTimeout(error, clock.monotonicMs() - startMs) : error;
     }
     const earlierReads = leases.map(countSignalReads);

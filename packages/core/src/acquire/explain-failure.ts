@@ -1,6 +1,6 @@
 import { isConnectionLost } from "../base/error-kinds.ts";
-import { decideVerdict, findHolder, lossReason, quorumSize } from "../base/tally.ts";
-import type { Vote } from "../base/vote.ts";
+import { decideVerdict, findHolder, type Holder, lossReason, quorumSize } from "../base/tally.ts";
+import { readDenial, type Vote } from "../base/vote.ts";
 import { nameKeyOnNode } from "../nodes/node-group.ts";
 import type { Round } from "../quorum/round.ts";
 import type { Call } from "./call.ts";
@@ -17,7 +17,7 @@ interface UndoneAttempt
 
 /** Finds out why an attempt has failed. */
 export async function explainFailure(
-  { engine, settings, wait, previous }: Call,
+  { engine, primitive, settings, wait, previous }: Call,
   { token, undo, round, durationMs, hasWonTooLate, hasLostTurn }: UndoneAttempt,
 ): Promise<FailedAttempt> {
   // Waits for more votes if they can change the reason, so that it does not depend on the order of the replies.
@@ -38,8 +38,20 @@ export async function explainFailure(
     rival,
     rivalStays: rival.id !== undefined && rival.id === previous?.rival.id,
     holder: rival.nodes >= quorumSize(nodes) ? rival : undefined,
+    takenResource: findTakenResource(primitive.resources, votes, rival),
     abandoned: decideVerdict(tally) ? undefined : round,
   };
+}
+
+function findTakenResource(
+  resources: readonly string[],
+  votes: readonly Vote[],
+  rival: Holder,
+): string | undefined {
+  if (resources.length === 1) return resources[0];
+  const denial = votes.map(readDenial).find(({ id }) => id === rival.id);
+  const taken = denial?.taken ?? denial?.line?.taken;
+  return taken === undefined ? undefined : resources[taken];
 }
 
 const createLateError = (durationMs: number, ttlMs: number): Error =>

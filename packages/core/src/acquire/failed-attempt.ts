@@ -26,6 +26,8 @@ export interface FailedAttempt extends PreviousAttempt {
   readonly rivalStays: boolean;
   /** The rival, if it has a majority. After a split vote nobody has the lock. */
   readonly holder: Holder | undefined;
+  /** Which of the resources the rival has, if that is known. */
+  readonly takenResource: string | undefined;
   /** The round, if the attempt was given up although silent nodes could still have made it win. */
   readonly abandoned: Round | undefined;
 }

@@ -50,7 +50,8 @@ export function createRefusal(
   const silentNodes = nodes - votes.filter((vote) => vote.outcome !== "failed").length;
   const rivalMayHold = rivalStays && rival.nodes + silentNodes >= quorumSize(nodes);
   const named = rivalMayHold ? rival : holder;
-  return new ResourceHeldError(resources, votes, { ...named, isLostLease, weight });
+  const resource = failure.takenResource;
+  return new ResourceHeldError(resources, votes, { ...named, isLostLease, weight, resource });
 }
 
 /** Throws if the nodes can never grant what was asked for, so that waiting would not help. */

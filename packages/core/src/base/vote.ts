@@ -103,6 +103,8 @@ interface Denial {
   readonly id?: string | undefined;
   readonly owner?: string | undefined;
   readonly line?: LineStatus;
+  /** Which of several resources is held, from 0, if no line says so. */
+  readonly taken?: number;
 }
 
 /**
@@ -119,8 +121,8 @@ export function addToDenial(vote: Vote, more: Denial): Vote {
   return Object.defineProperty(vote, "~denial", { value: () => denial, configurable: true });
 }
 
-/** A denial is 0, or names the holder. The status of a line or the hash of a semaphore's holders may come first. */
-const PLAIN_DENIAL = /^(0$|held |line |\w+\/held )/;
+/** A denial is 0, or names the holder. A line's status, a key's number or the hash of a semaphore's holders may come first. */
+const PLAIN_DENIAL = /^(0$|held |line |key |\w+\/held )/;
 
 /** Whether the reply to an acquisition gives the caller nothing: neither the keys, nor a record of `once`. */
 export const isPlainDenial = (reply: unknown): boolean => PLAIN_DENIAL.test(String(reply));
@@ -135,6 +137,7 @@ export const isPlainDenial = (reply: unknown): boolean => PLAIN_DENIAL.test(Stri
  * | `fence <number>`, `again <number>` | the same, but a fencing token has to exceed the number |
  * | 0, '' | denied, and a key is free |
  * | `held <remaining ms> <value>` | denied, unless the value is ours |
+ * | `key <number> held …` | the same, and which of several keys is held, from 1 |
  *
  * @param value - The value that the keys have if they are ours. Votes name a holder only if its token has the same form.
  * @throws Error if the text is not a reply of any script.
@@ -147,7 +150,8 @@ export function parseVote(node: string, reply: string, value: string): Vote {
   const fence = Number(/^(?:fence|again) (\d+)$/.exec(reply)?.[1]);
   // Beyond the safe integers, of a clock that is centuries ahead, no larger token can be told from it.
   if (Number.isSafeInteger(fence + 1)) return { node, outcome: "granted", fence, ...hadKeys };
-  const [, ms, token, owner] = /^held (-?\d[\d.e+]*) ([^:]*)(?::(.*))?$/s.exec(reply) ?? [];
+  const [, key, ms, token, owner] =
+    /^(?:key (\d+) )?held (-?\d[\d.e+]*) ([^:]*)(?::(.*))?$/s.exec(reply) ?? [];
   if (!ms || token === undefined) throw new Error(`unexpected reply ${quote(reply)}`);
   const remaining = Number(ms) >= 0 && { remainingMs: Number(ms) };
   if (reply === `held ${ms} ${value}`) return { node, outcome: "granted", ...remaining };
@@ -157,5 +161,5 @@ export function parseVote(node: string, reply: string, value: string): Vote {
   const isToken = token === SHARED || looksLikeOurs;
   const vote: Vote = { node, outcome: "denied", ...(remaining && isToken && holder), ...remaining };
   hideSecret(vote, "token");
-  return addToDenial(vote, { id: token, owner });
+  return addToDenial(vote, { id: token, owner, ...(key && { taken: Number(key) - 1 }) });
 }

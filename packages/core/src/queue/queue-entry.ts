@@ -100,6 +100,7 @@ export class QueueEntry {
       remainingMs: isLocal ? Math.max(1, lease.remainingMs()) : lease?.remainingMs(),
       owner,
       isLocal,
+      resource: lease && resources.find((name) => predecessor.primitive.resources.includes(name)),
       weight: this.primitive.weight,
     });
   }

@@ -5,7 +5,8 @@
 --        check, the line.
 -- Reply: 1, or `again` if we had the keys already. With fencing also `fence <number>` or `again <number>`.
 --        A denial is `held <remaining ms> <value>`, or 0 if the lock is left to an earlier waiter. With a line, it
---        begins with the status of that (include/visit.lua).
+--        begins with the status of that (include/visit.lua), which says which key is held. Otherwise `held` follows
+--        `key <number> ` if there are several resources.
 local value, ttl = ARGV[1], ARGV[2]
 
 -- Lua creates each function anew in every run, so the two simplest cases return early.
@@ -28,7 +29,9 @@ local options = readOptions(ARGV)
 local keys = splitKeys(KEYS, options)
 
 local function takeLock(ahead)
-  return acquireKeys(keys.own, keys.fences, value, ttl, options, ahead)
+  local reply, taken = acquireKeys(keys.own, keys.fences, value, ttl, options, ahead)
+  if taken and #keys.own > 1 and not keys.lines then reply = 'key ' .. taken .. ' ' .. reply end
+  return reply, taken
 end
 
 local function acquire(ahead)

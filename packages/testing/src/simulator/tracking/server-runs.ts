@@ -35,6 +35,6 @@ export const nameKeys = (processId: string, token: string): string => `${process
 
 function mayHaveKeys(reply: NodeReply, token: string): boolean {
   if (reply instanceof Error || reply === 0 || reply === "") return false;
-  const [, holder = token] = /^(?:again )?held \S+ ([^:]*)/.exec(String(reply)) ?? [];
+  const [, holder = token] = /^(?:again |key \d+ )?held \S+ ([^:]*)/.exec(String(reply)) ?? [];
   return holder === token;
 }

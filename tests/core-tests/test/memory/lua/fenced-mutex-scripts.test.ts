@@ -56,7 +56,7 @@ describe.each([
 
   it(`${command} touches no fence if a key has another holder`, () => {
     node.set("b", "other", 500);
-    node.expectNoChange(() => expect(setKeys(NOW)).toBe("held 500 other"));
+    node.expectNoChange(() => expect(setKeys(NOW)).toMatch(/^(key 2 )?held 500 other$/));
   });
 
   it(`${command} touches no fence if a rival takes a key during the script`, () => {

@@ -47,7 +47,8 @@ describe.each([
     node.set("b", "other", 500);
     node.expectNoChange(() => {
       expect(setKeys(["b"], "mine", 1_000)).toBe("held 500 other");
-      expect(setKeys(BOTH, "mine", 1_000)).toBe("held 500 other");
+      const which = setKeys === acquire ? "key 2 " : "";
+      expect(setKeys(BOTH, "mine", 1_000)).toBe(`${which}held 500 other`);
     });
   });
 
