@@ -1,5 +1,6 @@
 import type { Engine } from "../acquire/engine.ts";
 import { describeRefusal } from "../acquire/refusal.ts";
+import { warnOfIgnoredOutageWait } from "../api/calls.ts";
 import type { Redlock } from "../api/redlock.ts";
 import { getRedlockState } from "../api/redlock-state.ts";
 import type { RedlockEvents } from "../base/events.ts";
@@ -33,6 +34,7 @@ export function openCall(
     { ...options, fencing: true, minHoldMs: 0 },
     state.usingSettings,
   );
+  warnOfIgnoredOutageWait(engine, options);
   const shared = new SharedRounds(engine, `${method} ${key}`);
   const wantsFencing = options.fencing ?? state.usingSettings.fencing;
   const lock = new ResultLock(engine, settings, key, shared, { wantsFencing });

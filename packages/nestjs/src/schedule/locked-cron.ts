@@ -61,8 +61,8 @@ export function LockedCron(
   // Otherwise `runScheduled` would refuse each run.
   checkIdentifier("the name of a @LockedCron job", options.name);
   const { lock = {}, ...cron } = options;
-  // In `lock`, this option says how long a scheduled run stays taken. It does not apply to the job's lock.
-  const directOptions = { ...lock, minHoldMs: 0 };
+  // In `lock`, these options say how long a scheduled run stays taken and waits for Redis. A direct call has no run.
+  const directOptions = { ...lock, minHoldMs: 0, outageWaitMs: undefined };
 
   return (prototype, key, descriptor) => {
     wrapMethod(prototype, key, descriptor, async (object, _args, callMethod) => {
