@@ -109,3 +109,23 @@ it.concurrent("run does not recommend nodeTimeoutMs, for which it has no option"
 it.concurrent.for(["run", "elect"])("the help of %s lists exit code 1", async (name, test) => {
   test.expect((await call(`${name} --help`, "")).text).toMatch(/^ {2}1 +any other error/m);
 });
+
+it.concurrent.for(["run job -- true", "run --no-fencing job -- true", "elect job -- true"])(
+  "if an ACL denies scripts, %s says to allow them, and does not blame a feature",
+  async (line, test) => {
+    const [server] = await start(test, 1);
+    await server.command("ACL", "SETUSER", "default", "-@scripting");
+    const { text } = await call(line, server.url);
+    test.expect(text).toMatch(/^error: the servers deny scripts: 127.*add \+evalsha \+eval /);
+    test.expect(text).not.toContain("fencing");
+  },
+);
+
+it.concurrent("run exits with 69 and names --wait if it meets a holder after it has lost most of its wait to an outage", async (test) => {
+  const [server] = await start(test, 1);
+  await server.command("SET", "lock:job", "somebody", "PX", "60000");
+  await server.command("CLIENT", "PAUSE", "7000");
+  const { code, text } = await call("run --wait 9s job -- true", server.url);
+  test.expect(text).toMatch(/waited \d+ ms \(--wait\), \d+ ms of that in an outage/);
+  test.expect(code).toBe(69);
+});

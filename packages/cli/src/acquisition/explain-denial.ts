@@ -1,5 +1,5 @@
 import { isRedlockError } from "@redlatch/core";
-import { isForbidden, isSelectRefused } from "@redlatch/core/internal";
+import { areScriptsForbidden, isForbidden, isSelectRefused } from "@redlatch/core/internal";
 import { type Feature, listPermissions } from "../connection/acl.ts";
 import type { Connection } from "../connection/connect.ts";
 import { EXIT_CODES } from "../errors/exit-codes.ts";
@@ -23,6 +23,9 @@ export function explainDenial(error: unknown, kind: LockKind, connection: Connec
   const denial = findDenial(error, connection.nodes.length);
   if (!denial) return error;
   if (isSelectRefused(denial.cause)) return explainDatabase(denial);
+  // No kind of lock works without scripts, and the reason already says what to allow.
+  if (areScriptsForbidden(denial.cause))
+    return new ExitError(denial.exitCode, `the servers deny scripts: ${withoutFeature(denial)}`);
   const { settings } = connection;
   const permissions = listPermissions(kind, settings);
   const guard = settings.restartGuard
@@ -36,11 +39,14 @@ export function explainDenial(error: unknown, kind: LockKind, connection: Connec
   return new ExitError(denial.exitCode, sentences.join(". "));
 }
 
-/** The core blames the feature that it has asked for, but no lock at all is possible. */
-function explainDatabase({ reason, cause }: Denial): ExitError {
-  const fact = `the servers deny the database (${reason.replace(/^.+? is not supported on /, "")})`;
+/** The core blames the feature that it has asked for, even if no lock at all is possible. */
+const withoutFeature = ({ reason }: Denial): string =>
+  reason.replace(/^.+? is not supported on /, "");
+
+function explainDatabase(denial: Denial): ExitError {
+  const fact = `the servers deny the database (${withoutFeature(denial)})`;
   // Without a database in the address, only the server's own words say what is wrong.
-  const advice = cause.cause
+  const advice = denial.cause.cause
     ? ""
     : ". Name the database of your application in the address, and allow it in the user's ACL";
   return new ExitError(EXIT_CODES.noQuorum, fact + advice);
