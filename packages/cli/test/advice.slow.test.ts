@@ -7,7 +7,7 @@ import {
 import { it, type TestContext } from "vitest";
 import { PERMISSIONS } from "../src/connection/acl.ts";
 import { callRedlatch } from "./call-redlatch.ts";
-import { runRedlatch } from "./start-redlatch.ts";
+import { runRedlatch, startRedlatch } from "./start-redlatch.ts";
 
 async function start(test: TestContext, count: number, options?: ServerOptions) {
   const pool = await startServers(count, options);
@@ -124,8 +124,10 @@ it.concurrent.for(["run job -- true", "run --no-fencing job -- true", "elect job
 it.concurrent("run exits with 69 and names --wait if it meets a holder after it has lost most of its wait to an outage", async (test) => {
   const [server] = await start(test, 1);
   await server.command("SET", "lock:job", "somebody", "PX", "60000");
-  await server.command("CLIENT", "PAUSE", "7000");
-  const { code, text } = await call("run --wait 9s job -- true", server.url);
-  test.expect(text).toMatch(/waited \d+ ms \(--wait\), \d+ ms of that in an outage/);
-  test.expect(code).toBe(69);
+  const args = ["run", "--verbose", "--wait", "10s", "job", "--", "true"];
+  const { said, closed } = startRedlatch(args, { REDLATCH_NODES: server.url });
+  await test.expect.poll(() => said.stderr, { timeout: 20_000 }).toContain("waiting for");
+  await server.command("CLIENT", "PAUSE", "7500");
+  test.expect(await closed).toEqual([69, null]);
+  test.expect(said.stderr).toMatch(/waited \d+ ms \(--wait\), \d+ ms of that in an outage/);
 });
