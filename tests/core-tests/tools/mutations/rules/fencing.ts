@@ -7,7 +7,7 @@ export const FENCING: readonly Mutation[] = [
     name: "storing a fencing token first",
     violates: ["fencing"],
     where: "Claim.accept",
-    anchor: "return this.extend(Math.ceil($leftMs), $leftMs);",
+    anchor: "return this.extend(Math.ceil($leftMs), $leftMs, { overtime });",
     replacement: "return undefined;",
   },
   {
