@@ -1,7 +1,7 @@
 /* How to recognise the errors that work throws because its signal has aborted. */
 
-/** As in axios, got, node-fetch and openai. A bundler may append a number. Not AWS' `TransactionCanceledException`. */
-const CANCELLED_NAME = /AbortError|CanceledError/;
+/** As in axios, got, node-fetch and openai, with what a bundler may add. Not a program's own `OrderCanceledError`. */
+const CANCELLED_NAME = /^_?(AbortError|APIUserAbortError|CanceledError)[\d$_]*$/;
 
 /** Whether an error is the reason of an abort, or wraps it, as the errors of Node.js do. */
 export const isCausedBy = (error: unknown, reason: unknown): boolean =>

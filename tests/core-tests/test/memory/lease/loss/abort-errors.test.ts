@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 
 const named = (name: string, options?: ErrorOptions): Error =>
-  Object.assign(new Error("s3cret", options), { name });
+  Object.assign(new Error("stopped", options), { name, headers: "s3cret" });
 
 const untilAborted = (signal: AbortSignal): Promise<unknown> =>
   new Promise((resolve) => signal.addEventListener("abort", resolve));
@@ -57,6 +57,7 @@ describe.each(CALLS_WITH_WORK)("%s", (name, call) => {
       const error = await run(throwAtAbort(cancellation));
       expect(error.code).toBe(code);
       expect(error.workError).toBe(cancellation);
+      expect(error.stack).toContain('The work threw "stopped" (see workError)');
     });
 
     it(`${name} throws ${code} without a workError if the work throws it`, async () => {
@@ -69,6 +70,7 @@ describe.each(CALLS_WITH_WORK)("%s", (name, call) => {
     it.each([
       ["a failure", new RangeError("insufficient funds")],
       ["a timeout of its own", named("AbortError", { cause: named("TimeoutError") })],
+      ["an error with a similar name", named("OrderCanceledError")],
       ["undefined", undefined],
     ])(`${name} passes on %s that the work throws after ${code}`, async (_, own) => {
       expect(await run(throwAtAbort(own))).toBe(own);
@@ -139,7 +141,9 @@ it("neither logs nor the listeners of `lost` get the work's error", async () => 
   redlock.on("lost", ({ error }) => lost.push(error));
   soon(loseKeys);
   const error = await settle(redlock.using("a", throwAtAbort(named("CanceledError"))));
-  expect(lost).toMatchObject([{ message: error.message, workError: undefined }]);
+  expect(lost).toMatchObject([
+    { message: expect.not.stringContaining("stopped"), workError: undefined },
+  ]);
   expect(error).toBeInstanceOf(LeaseLostError);
   const logs = [
     inspect(error, { depth: null, showHidden: true }),
