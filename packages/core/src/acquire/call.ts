@@ -139,10 +139,11 @@ export abstract class Call {
   /** The error that the caller gets in place of the one that has ended the waiting. */
   explain(error: unknown): unknown {
     const { engine, settings, policy, wait } = this;
-    if (!isHeldRefusal(error, settings)) return error;
-    const held = policy.amendRefusal?.(error) ?? error;
-    if (!this.#canTimeOut) return held;
-    return explainTimeout(engine, held, wait.waitedMs(), this.#outageWatch);
+    const amended = isHeldRefusal(error, settings)
+      ? (policy.amendRefusal?.(error) ?? error)
+      : error;
+    if (!this.#canTimeOut) return amended;
+    return explainTimeout(engine, settings, amended, wait.waitedMs(), this.#outageWatch);
   }
 
   /** Ends the waiting, with or without a lease. */

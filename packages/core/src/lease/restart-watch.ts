@@ -30,7 +30,7 @@ export class RestartWatch {
   readonly #nodes: readonly RedisNode[];
   readonly #lines: Lines;
   readonly #leases: LinkedList<WatchedLease>;
-  /** Runs its callbacks in batches, so that the commands of many leases do not time out behind each other. */
+  /** Runs its callbacks in batches, so that the commands of many leases do not block the process. */
   readonly #timer: SharedTimer;
   readonly #listeners: readonly ReplacementListener[];
   readonly #lostKeys = new Set<LostKeys>();

@@ -3,7 +3,7 @@ import type { Script } from "./script.ts";
 
 /*
  * After a restart, a node answers every command of a batch with NOSCRIPT. If each of them were repeated with the text
- * of its script, a thousand calls would send megabytes, and time out on the way.
+ * of its script, a thousand calls would send megabytes.
  */
 
 /**

@@ -17,8 +17,10 @@ export function timeoutError(
 }
 
 /** The error of a node that has spent all the time on earlier commands. */
-export function backlogError(waitedMs: number): Error {
-  const message = `still answering earlier commands after ${Math.ceil(waitedMs)} ms (start fewer calls concurrently, or raise ttlMs)`;
+export function backlogError(waitedMs: number, ttlMs: number): Error {
+  const isLimitedByTtl = waitedMs * 2 >= ttlMs;
+  const advice = `start fewer calls concurrently${isLimitedByTtl ? ", or raise ttlMs" : ""}`;
+  const message = `still answering earlier commands after ${Math.ceil(waitedMs)} ms (${advice})`;
   return markOwnError(new Error(message), "backlog");
 }
 

@@ -1,5 +1,5 @@
 import { isRefusedByOwnKey } from "../acquire/refusal.ts";
-import { explainTimeout, isHeldRefusal } from "../acquire/timeout.ts";
+import { explainTimeout } from "../acquire/timeout.ts";
 import {
   isRedlockError,
   QuorumUnreachableError,
@@ -38,9 +38,8 @@ export async function findResult(call: OnceCall): Promise<string | LeaseState> {
     }
     throw lock.createStoreError();
   } catch (thrown) {
-    const isTimeout = isHeldRefusal(thrown, settings) && settings.waitMs > 0;
     const waitedMs = lock.nowMs - records.askedMs;
-    const error = isTimeout ? explainTimeout(engine, thrown, waitedMs, outageWatch) : thrown;
+    const error = explainTimeout(engine, settings, thrown, waitedMs, outageWatch);
     emitFailure(call, error);
     throw error;
   } finally {

@@ -142,7 +142,7 @@ it("close does not wait out the stall for a try", async () => {
   expect(world.clock.now).toBeLessThanOrEqual(600 + 500);
 });
 
-it.each([1_000, 2_000, 3_000])(
+it.each([1_000, 1_400, 1_800])(
   "a run with a minHoldMs of %i is not repeated by a command that arrives after that time",
   async (minHoldMs) => {
     const world = new Deployment(1);

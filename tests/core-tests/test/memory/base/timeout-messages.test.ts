@@ -114,3 +114,15 @@ it("a nested call that times out behind its sibling names the resource and waitM
   const { message } = await failure(deployment, outer);
   expect(message).toMatch(/^"b" is held .*The call gave up after 300 ms \(waitMs\)$/);
 });
+
+it.each(Object.entries(KINDS))(
+  "a timeout of %s in an outage says once how long the call has waited, and names waitMs",
+  async (_, { call }) => {
+    const deployment = new Deployment(1);
+    const redlock = deployment.redlock();
+    deployment.servers[0]!.hang();
+    const calls = [0, 1].map(() => call(redlock, 3_000, () => {}).catch((error) => error));
+    for (const { message } of (await deployment.run(Promise.all(calls))) as Error[])
+      expect(message).toMatch(/^no quorum [^(]*\. The call gave up after \d{4} ms \(waitMs\)$/);
+  },
+);

@@ -176,6 +176,17 @@ it("the error says how the time was spent, has the votes of the outage, and keep
   });
 });
 
+it("the error after a pause does not ask the caller to wait for its end", async () => {
+  const deployment = new Deployment(1);
+  await holdElsewhere(deployment);
+  const redlock = startProcess(deployment, [["pause", 0, 7_000]]);
+  await expect(deployment.run(lock(redlock, 10_000, noWork))).rejects.toMatchObject({
+    reason: "pause",
+    votes: [],
+    message: expect.stringMatching(/in a pause, and then found the lock taken$/),
+  });
+});
+
 it("the outage of another shard does not count", async () => {
   const deployment = new Deployment(1);
   await holdElsewhere(deployment);

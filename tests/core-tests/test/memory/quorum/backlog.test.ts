@@ -100,7 +100,8 @@ it("a command times out one timeout after the last answer to an earlier one", as
 
   const error = await world.run(redlock.acquire("{hung}").catch((error) => error));
 
-  expect(error).toMatchObject({ reason: "outage", message: /no answer within 500 ms/ });
+  expect(error).toMatchObject({ reason: "outage" });
+  expect(error.message).toContain("no answer within 500 ms");
   expect(world.clock.now - startMs).toBeCloseTo(12 * 100 + 500, -1);
 });
 
@@ -145,6 +146,14 @@ it("a batch that takes over half of the TTL fails with busy_process, and leaves 
   }
   await world.run(world.sleep(1_500));
   expect(Object.keys(world.servers[0]!.dump())).not.toContain("lock:job-59");
+});
+
+it("a try with minHoldMs waits behind a batch for half of that time, and its error does not blame the TTL", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock(NO_LIST, slowDown(world, 40));
+  startBatch(100, (name) => redlock.using(name, work));
+  const call = redlock.tryUsing("last", { minHoldMs: 2_000 }, work);
+  await expect(world.run(call)).rejects.toThrow("after 1000 ms (start fewer calls concurrently)");
 });
 
 it("a hung shard is an outage even if its timeout is half of the TTL", async () => {
