@@ -3,7 +3,7 @@ import { isUnanswered } from "@redlatch/core/internal";
 import type { Connection, Connector } from "./driver.ts";
 import { STILL_CONNECTING } from "./errors.ts";
 import { startBackgroundTimer } from "./runtime/timer.ts";
-import { OPEN_TIMEOUT_MS } from "./time-limits.ts";
+import { LONGEST_BACKLOG_MS, OPEN_TIMEOUT_MS } from "./time-limits.ts";
 
 export interface ConnectionListeners {
   /** Called once, whether the connection was lost, was closed, or could not be opened. */
@@ -18,7 +18,7 @@ export interface ConnectionListeners {
 interface WatchedCommand {
   readonly key: string;
   readonly sentMs: number;
-  /** When it was sent, or when a command that was ahead of it last got an answer. */
+  /** When it was sent, or when a command ahead of it last got an answer, up to `LONGEST_BACKLOG_MS` later. */
   unansweredSinceMs: number;
   /** Whether the driver has given up on it. It then stays watched until any command gets an answer. */
   isGivenUp: boolean;
@@ -153,7 +153,8 @@ export class OwnConnection {
       else watched.isGivenUp = true;
     } else if (watched && watched !== watchedAtSend && isAnswered) {
       // This command was ahead of the watched one, which is only waiting for its turn.
-      watched.unansweredSinceMs = this.#clock.monotonicMs();
+      const nowMs = this.#clock.monotonicMs();
+      watched.unansweredSinceMs = Math.min(nowMs, watched.sentMs + LONGEST_BACKLOG_MS);
     }
     this.#pendingCount--;
     // The close is delayed, because the node must not count as ordered while the core handles this answer.

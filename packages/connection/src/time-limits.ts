@@ -2,6 +2,8 @@
 export const OPEN_TIMEOUT_MS = 10_000;
 /** How long a command or an attempt to connect may be unanswered before another connection is tried. */
 export const SILENCE_MS = 2_000;
+/** How long a command may wait behind others before its server counts as silent, although it answers those. */
+export const LONGEST_BACKLOG_MS = 30_000;
 /** How long a connection that is in doubt gets to prove itself. */
 export const GRACE_MS = 200;
 /** How often holders try a node that is disconnected. They race the processes that start after a restart. */

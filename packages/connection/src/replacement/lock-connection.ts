@@ -200,7 +200,7 @@ export class LockConnection {
   #isSilent(nowMs: number): boolean {
     const watched = this.#current?.watched;
     if (!watched) return false;
-    return nowMs - watched.unansweredSinceMs > SILENCE_MS && nowMs - this.#usedMs < IDLE_MS;
+    return nowMs - watched.sentMs > SILENCE_MS && nowMs - this.#usedMs < IDLE_MS;
   }
 
   /** Probes an idle connection. If that takes long, a new one races it for the waiting commands. */
