@@ -8,6 +8,8 @@ export interface OverdueCommand {
   readonly dueMs: number;
   /** When the wait ends, even if the node keeps answering. */
   readonly endMs: number;
+  /** When the node counts as silent because the others are much faster. Infinity as long as its answer is needed. */
+  findLaggingMs(): number;
   /** When the node last answered a command that was sent before this one. */
   findLastAnswerMs(): number;
 }
@@ -23,7 +25,7 @@ export type TimeoutCause = "silent" | "backlog";
  */
 export function waitBehindBacklog(
   clock: Clock,
-  { timeoutMs, dueMs, endMs, findLastAnswerMs }: OverdueCommand,
+  { timeoutMs, dueMs, endMs, findLaggingMs, findLastAnswerMs }: OverdueCommand,
   onTimeout: (cause: TimeoutCause) => void,
 ): () => void {
   let cancelTimer: (() => void) | undefined;
@@ -32,9 +34,11 @@ export function waitBehindBacklog(
     const silentMs = Math.max(0, checkDueMs - findLastAnswerMs());
     // Fake timers may fire although the clock stands still.
     const nowMs = Math.max(checkDueMs, clock.monotonicMs());
-    const delayMs = Math.round(Math.min(timeoutMs - silentMs, endMs - nowMs));
+    const laggingMs = findLaggingMs();
+    const leftMs = Math.min(timeoutMs - silentMs, laggingMs - checkDueMs, endMs - nowMs);
+    const delayMs = Math.round(leftMs);
     if (delayMs > 0) cancelTimer = afterTwoHalves(clock, delayMs, () => check(nowMs + delayMs));
-    else onTimeout(silentMs < timeoutMs / 2 ? "backlog" : "silent");
+    else onTimeout(silentMs < timeoutMs / 2 && endMs < laggingMs ? "backlog" : "silent");
   };
   check(dueMs);
   return () => cancelTimer?.();

@@ -163,6 +163,31 @@ it("a hung shard is an outage even if its timeout is half of the TTL", async () 
   await expect(world.run(redlock.tryAcquire("{hung}"))).rejects.toMatchObject({ reason: "outage" });
 });
 
+it("a slow minority times out although it answers, so it delays neither a try nor close", async () => {
+  const world = new Deployment(3);
+  const slow = slowDown(world, 100);
+  const redlock = world.redlock(NO_LIST, (node) => (node.name === "s2" ? slow(node) : node));
+  const failures = heard(redlock, "nodeFailed");
+  await world.run(Promise.all(startBatch(40, (name) => redlock.using(name, work))));
+  world.servers[0]!.execute(["SET", "lock:a", "other", "PX", "60000"]);
+
+  expect(await world.run(redlock.tryAcquire("a"))).toBeNull();
+  expect(world.clock.now).toBeLessThan(1_100);
+  await world.run(redlock.close());
+  expect(world.clock.now).toBeLessThan(1_700);
+  expect(failures).toMatchObject([{ node: "s2" }]);
+});
+
+it("a node that is a little slower than the others does not time out in a batch", async () => {
+  const world = new Deployment(3);
+  const adapt = (node: RedisNode) => slowDown(world, node.name === "s2" ? 45 : 30)(node);
+  const redlock = world.redlock(NO_LIST, adapt);
+  const failures = heard(redlock, "nodeFailed");
+  await world.run(Promise.all(startBatch(40, (name) => redlock.acquire(name))));
+  await world.run(redlock.close());
+  expect(failures).toEqual([]);
+});
+
 it("the command of a hung node is aborted when a slow node has answered, too", async () => {
   const world = new Deployment(3);
   const signals: AbortSignal[] = [];
