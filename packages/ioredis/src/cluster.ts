@@ -9,7 +9,7 @@ import { unrefSubscriber } from "./sockets/unref.ts";
 /** Sends commands through a Cluster, which follows redirections, or straight to one of its masters. */
 export function routeCluster(
   cluster: Driver,
-): Pick<Connection, "send" | "findMaster" | "findAddress" | "subscribe"> {
+): Pick<Connection, "send" | "findMaster" | "findAddress" | "subscribe" | "unsubscribe"> {
   const masters = new WeakMap<Driver, KnownMaster>();
   const getMaster = (node: Driver): KnownMaster => {
     if (!masters.has(node)) masters.set(node, followMaster(node));
@@ -35,6 +35,7 @@ export function routeCluster(
       unrefSubscriber(cluster);
       passKeepAliveToSubscriber(cluster);
     },
+    unsubscribe: (channel) => cluster.unsubscribe(channel),
   };
 }
 

@@ -152,6 +152,18 @@ describe.each(drivers)("$driver", ({ Redis, resp3 }) => {
       expect(count()).toBe(3);
     });
 
+    it("the subscriptions of one tick share their writes, and so do their ends", async () => {
+      const { client, node } = await connect();
+      const duplicate = vi.spyOn(client, "duplicate");
+      await node.subscribe!("first", () => {});
+      const count = countWrites(duplicate.mock.results.at(-1)?.value);
+      const channels = Array.from({ length: 30 }, (_, index) => `channel:${index}`);
+      const ends = await Promise.all(channels.map((name) => node.subscribe!(name, () => {})));
+      await Promise.all(ends.map((end) => end()));
+      expect(count()).toBeLessThanOrEqual(4);
+      expect(await server.command("PUBSUB", "CHANNELS")).toEqual(["first"]);
+    });
+
     it("several commands in one tick are written one by one if the socket cannot hold them back", async () => {
       const { lockClient, node } = await connect();
       Object.assign(lockClient.stream, { cork: undefined, uncork: undefined });
