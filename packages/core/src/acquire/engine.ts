@@ -24,8 +24,8 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
-  /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would block the process. */
-  readonly pauseTimer: SharedTimer;
+  /** Wakes many sleeping calls in batches, whose commands share their writes and do not block the process. */
+  readonly batchTimer: SharedTimer;
   /** Calls of `using`, from their wait to their release. */
   readonly runningWork: WaitGroup;
   /** The ID of the latest run of each scheduled job, by its name. */
@@ -41,7 +41,7 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
     fencingTokens: new FencingTokenSource(),
     activeWaits: new LinkedList(),
     timer,
-    pauseTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
+    batchTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
     leases,
     leaseCount: new WaitGroup(),
     restartWatch: RestartWatch.ifNeeded(nodeGroup, settings, leases, timer),

@@ -1,6 +1,7 @@
 import { roundTimeoutMs } from "../base/settings.ts";
 import { untilPauseEndsMs } from "../nodes/server-check.ts";
 import { backoffMs, FAILURES_UNTIL_LONGEST, splitVoteDelayMs } from "../waiting/backoff.ts";
+import type { ChannelNews } from "../waiting/subscriptions.ts";
 import type { Call } from "./call.ts";
 import {
   type FailedAttempt,
@@ -19,6 +20,9 @@ export interface LineAdvice {
 
 /** How soon a call of `once` looks for its result again during a pause. */
 const LOOK_AGAIN_MS = 1_000;
+
+/** Up to this many waiting calls have a timer each, which depends on no other call. */
+const OWN_TIMERS = 500;
 
 const NO_LINE: LineAdvice = { visitMs: undefined, hasTicket: false };
 const NO_CHANNELS: readonly string[] = [];
@@ -39,7 +43,9 @@ export class RetryTimer {
   #hasMessage = false;
   #isSleeping = false;
   #wake: (() => void) | undefined;
-  readonly #onMessage = (): void => {
+  readonly #onMessage = (news: ChannelNews): void => {
+    // The attempt in flight was sent after the subscription, so it will find any release that came before that.
+    if (news === "confirmation" && !this.#isSleeping) return;
     this.#hasMessage = true;
     this.#failures = 0;
     this.#wake?.();
@@ -76,7 +82,7 @@ export class RetryTimer {
   /** Stops listening, and ends the sleep if there is one. */
   interrupt(): void {
     this.listen(NO_CHANNELS);
-    if (this.#isSleeping) this.#onMessage();
+    if (this.#isSleeping) this.#onMessage("message");
   }
 
   /**
@@ -116,7 +122,7 @@ export class RetryTimer {
    * @param ahead - How many waiters are ahead in the line, for the event `waiting`.
    */
   async sleep(delayMs: number, ahead = 0): Promise<void> {
-    const { engine, primitive, wait, blockingPauseMs } = this.#call;
+    const { engine, primitive, wait } = this.#call;
     const sleepMs = Math.min(delayMs, wait.leftMs());
     const { resources } = primitive;
     // A listener of the event may already interrupt it.
@@ -125,9 +131,16 @@ export class RetryTimer {
     const keepWake = (wake: () => void): void => {
       this.#wake = wake;
     };
-    const options = blockingPauseMs === undefined ? undefined : { timer: engine.pauseTimer };
+    const options = this.#wakesInBatch() ? { timer: engine.batchTimer } : undefined;
     if (!this.#hasMessage) await wait.sleep(sleepMs, keepWake, options);
     this.#isSleeping = false;
+  }
+
+  /** Whether many calls may be due at the same time. */
+  #wakesInBatch(): boolean {
+    const { engine, blockingPauseMs } = this.#call;
+    if (blockingPauseMs !== undefined) return true;
+    return engine.activeWaits.size > OWN_TIMERS && !engine.nodeGroup.platform.isolatesCalls;
   }
 
   /**

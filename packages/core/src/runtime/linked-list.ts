@@ -13,9 +13,14 @@ export interface Link<Item> {
 export class LinkedList<Item> {
   /** Stands before the first link and after the last one. */
   readonly #end = {} as Link<Item>;
+  #size = 0;
 
   constructor() {
     this.#end.previous = this.#end.next = this.#end;
+  }
+
+  get size(): number {
+    return this.#size;
   }
 
   get isEmpty(): boolean {
@@ -25,11 +30,14 @@ export class LinkedList<Item> {
   add(item: Item): Link<Item> {
     const link = { item, previous: this.#end.previous, next: this.#end };
     link.previous.next = link.next.previous = link;
+    this.#size++;
     return link;
   }
 
   /** Does nothing the second time. */
   delete(link: Link<Item>): void {
+    if (link.next === link) return;
+    this.#size--;
     link.previous.next = link.next;
     link.next.previous = link.previous;
     link.previous = link.next = link;

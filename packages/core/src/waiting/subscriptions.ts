@@ -5,19 +5,28 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 /** How long a subscription outlives its last listener. Under contention the next one comes soon. */
 const LINGER_MS = 1_000;
 
+/** Subscriptions whose last listeners leave within this time end together, so that their commands share a write. */
+const TOGETHER_MS = 20;
+
 /** It ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
 const UNHEARD_RELEASES = 4;
+
+/** A listener also hears of the first confirmation, because it may have missed a message before that. */
+export type ChannelNews = "message" | "confirmation";
+
+type ChannelListener = (news: ChannelNews) => void;
 
 /** The subscriptions to one channel. */
 interface Subscription {
   readonly channel: string;
-  readonly listeners: Set<() => void>;
+  readonly listeners: Set<ChannelListener>;
   /** By node: resolves with the function that ends it. */
   readonly ends: (Promise<void | (() => Promise<void>)> | undefined)[];
   /** How many messages have come since the last listener left. */
   unheard: number;
   isConfirmed?: boolean;
-  cancelEnd?: () => void;
+  /** Set while it has no listener: the subscriptions with which it will end. */
+  endsWith?: Set<Subscription> | undefined;
 }
 
 /**
@@ -27,6 +36,8 @@ interface Subscription {
 export class Subscriptions {
   readonly #nodeGroup: NodeGroup;
   readonly #subscriptions = new Map<string, Subscription>();
+  /** The subscriptions that have lost their last listener most recently, and since when by the monotonic clock. */
+  #unused: { readonly subscriptions: Set<Subscription>; readonly sinceMs: number } | undefined;
 
   constructor(nodeGroup: NodeGroup) {
     this.#nodeGroup = nodeGroup;
@@ -37,8 +48,7 @@ export class Subscriptions {
     return this.#subscriptions.get(channel)?.isConfirmed === true;
   }
 
-  /** Calls `listener` at each message, and at the first confirmation, as one may have been missed before it. */
-  add(channel: string, listener: () => void): void {
+  add(channel: string, listener: ChannelListener): void {
     const subscription: Subscription = this.#subscriptions.get(channel) ?? {
       channel,
       listeners: new Set(),
@@ -46,7 +56,7 @@ export class Subscriptions {
       unheard: 0,
     };
     this.#subscriptions.set(channel, subscription);
-    subscription.cancelEnd?.();
+    subscription.endsWith?.delete(subscription);
     subscription.unheard = 0;
     subscription.listeners.add(listener);
     this.#nodeGroup.nodes.forEach((node, index) => {
@@ -58,15 +68,30 @@ export class Subscriptions {
   notifyLocally(channel: string): void {
     const subscription = this.#subscriptions.get(channel);
     if (subscription && !subscription.isConfirmed)
-      for (const listener of subscription.listeners) listener();
+      for (const listener of subscription.listeners) listener("message");
   }
 
-  delete(channel: string, listener: () => void): void {
+  delete(channel: string, listener: ChannelListener): void {
     const subscription = this.#subscriptions.get(channel);
     if (!subscription?.listeners.delete(listener) || subscription.listeners.size > 0) return;
     const { background } = this.#nodeGroup;
     if (background.isClosed || subscription.ends.length === 0) this.#end(subscription);
-    else subscription.cancelEnd = background.schedule(LINGER_MS, () => this.#end(subscription));
+    else this.#endLater(subscription);
+  }
+
+  #endLater(subscription: Subscription): void {
+    const { clock, background } = this.#nodeGroup;
+    const nowMs = clock.monotonicMs();
+    if (!this.#unused || nowMs > this.#unused.sinceMs + TOGETHER_MS) {
+      const subscriptions = new Set<Subscription>();
+      this.#unused = { subscriptions, sinceMs: nowMs };
+      background.schedule(LINGER_MS, () => {
+        // Fake timers may fire although the clock stands still.
+        if (this.#unused?.subscriptions === subscriptions) this.#unused = undefined;
+        for (const unused of subscriptions) this.#end(unused);
+      });
+    }
+    subscription.endsWith = this.#unused.subscriptions.add(subscription);
   }
 
   async #subscribe(
@@ -75,8 +100,10 @@ export class Subscriptions {
     subscription: Subscription,
   ): Promise<void | (() => Promise<void>)> {
     try {
-      const end = await node.subscribe?.(subscription.channel, () => this.#notify(subscription));
-      if (!subscription.isConfirmed) this.#notify(subscription);
+      const end = await node.subscribe?.(subscription.channel, () =>
+        this.#notify(subscription, "message"),
+      );
+      if (!subscription.isConfirmed) this.#notify(subscription, "confirmation");
       subscription.isConfirmed = true;
       return end;
     } catch (error) {
@@ -85,9 +112,9 @@ export class Subscriptions {
     }
   }
 
-  #notify(subscription: Subscription): void {
+  #notify(subscription: Subscription, news: ChannelNews): void {
     const { listeners, ends } = subscription;
-    for (const listener of listeners) listener();
+    for (const listener of listeners) listener(news);
     if (listeners.size > 0) return;
     // Otherwise each release of a busy lock would wake all processes that have waited first during the last second.
     subscription.unheard++;
@@ -98,7 +125,7 @@ export class Subscriptions {
     // Messages may still arrive for a subscription that has ended, when the channel has a new one already.
     if (this.#subscriptions.get(subscription.channel) !== subscription) return;
     this.#subscriptions.delete(subscription.channel);
-    subscription.cancelEnd?.();
+    subscription.endsWith?.delete(subscription);
     for (const ending of subscription.ends) ending?.then((end) => end?.()).catch(() => {});
   }
 }
