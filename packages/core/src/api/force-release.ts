@@ -2,7 +2,7 @@ import type { Engine } from "../acquire/engine.ts";
 import { RELEASE_OUTCOMES, type ReleaseOutcome } from "../base/events.ts";
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
-import { failedVote, readVote, sendCommand } from "../nodes/run-script.ts";
+import { requestPlainVote } from "../nodes/run-script.ts";
 import { sendRound } from "../quorum/send-round.ts";
 
 /** Deletes the resource's key on every node, whether or not this process holds the lock. */
@@ -14,13 +14,7 @@ export async function forceRelease(
   const key = settings.keyPrefix + resource;
   const round = sendRound(engine.nodeGroup, {
     key,
-    send: (node, _, onVote, options) => {
-      options.noteSend();
-      sendCommand(node, ["DEL", key], options).then(
-        (reply) => onVote(readVote(node, reply)),
-        (error) => onVote(failedVote(node.name, error)),
-      );
-    },
+    send: (node, _, onVote, options) => requestPlainVote(node, ["DEL", key], options, onVote),
     settings,
   });
   // After the deletion was sent, because the lease releases its keys: they would be gone, as if there had been no lock.

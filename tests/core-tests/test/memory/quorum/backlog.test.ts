@@ -38,7 +38,7 @@ const work = () => {};
 const random = { uniform: () => 0.5, token: () => crypto.randomUUID() };
 const OWNER = { owner: "ann", ttlMs: 10_000 };
 
-/** Each resolves with true if it has had its lock. */
+/** Each resolves with true if it has succeeded. */
 const CALLS: Record<string, (redlock: Redlock, name: string) => Promise<boolean>> = {
   using: (redlock, name) => redlock.using(name, { waitMs: 0 }, () => true),
   tryUsing: async (redlock, name) => (await redlock.tryUsing(name, work)).ran,
@@ -48,6 +48,7 @@ const CALLS: Record<string, (redlock: Redlock, name: string) => Promise<boolean>
   writers: (redlock, name) => new ReadWriteLock(redlock, name).write.using(() => true),
   once: async (redlock, name) => (await once(redlock, name, { keepMs: 60_000 }, work)).ran,
   runScheduled: async (redlock, name) => (await runScheduled(redlock, name, "today", work)).ran,
+  forceRelease: async (redlock, name) => (await redlock.forceRelease(name)) === "expired",
   "locks by owner": async (redlock, name) =>
     (await tryAcquireOrExtendByOwner(redlock, name, OWNER)) &&
     (await releaseByOwner(redlock, name, { owner: "ann" })) === "released",
