@@ -11,6 +11,7 @@ export { CORE_SETTINGS, toCoreSettings } from "./core-settings.ts";
 export { type CallScript, createNodes, groupNodes, type ScriptClient } from "./create-nodes.ts";
 export { Failure } from "./failure.ts";
 export { HiddenField } from "./hidden-field.ts";
+export { HiddenProperties } from "./hidden-properties.ts";
 export { findHolding, Holding, toKeys } from "./holding.ts";
 export type { Lease } from "./lease.ts";
 export { type RetrySettings, retry } from "./retry.ts";

@@ -1,7 +1,8 @@
 import { EventEmitter } from "node:events";
-import { hideFromLogs, removePassword } from "@redlatch/core/internal";
+import { removePassword } from "@redlatch/core/internal";
 import {
   findHolding,
+  HiddenProperties,
   type Holding,
   resolveCallSettings,
   resolveSettings,
@@ -15,17 +16,23 @@ import { LockError } from "./lock-error.ts";
 import { acquireKeys, callScript, extendKeys, releaseKeys, toTtlMs } from "./operations.ts";
 import { DEFAULTS, type LockOptions, withoutNaN } from "./options.ts";
 
+// A subclass of Redlock may have a client or a password in its own fields.
+const hiddenRedlock = new HiddenProperties<{ redlock: Redlock }>("redlock");
+// The options of a client contain its password.
+const hiddenServers = new HiddenProperties<Pick<Redlock, "servers">>("servers");
+
 /** A lock that is held until `expiration`. */
 class Lock {
-  redlock: Redlock;
+  // The constructor creates the properties, so that `redlock` is the first.
+  declare redlock: Redlock;
   /** All resources. An array, although the type, which is that of `@types/redlock`, says something else. */
-  resource: string;
+  declare resource: string;
   /** What the keys of the lock contain. With it, another process can make a `Lock` to extend or release this one. */
-  value: string | null;
+  declare value: string | null;
   /** In milliseconds since the epoch. 0 after the lock was released. */
-  expiration: number;
-  attempts: number;
-  attemptsRemaining: number | undefined;
+  declare expiration: number;
+  declare attempts: number;
+  declare attemptsRemaining: number | undefined;
   #holding: Holding | undefined;
 
   constructor(
@@ -36,14 +43,12 @@ class Lock {
     attempts: number,
     attemptsRemaining?: number,
   ) {
-    this.redlock = redlock;
+    hiddenRedlock.define(this, { redlock });
     this.resource = resource as string;
     this.value = value;
     this.expiration = expiration;
     this.attempts = attempts;
     this.attemptsRemaining = attemptsRemaining;
-    // A subclass of Redlock may have a client or a password in its own fields.
-    hideFromLogs(this, "redlock");
   }
 
   /**
@@ -84,7 +89,7 @@ export class Redlock extends EventEmitter {
   retryCount: number;
   retryDelay: number;
   retryJitter: number;
-  servers: Redlock.CompatibleRedisClient[];
+  declare servers: Redlock.CompatibleRedisClient[];
 
   constructor(clients: Redlock.CompatibleRedisClient[], options?: Redlock.Options | null) {
     super();
@@ -97,9 +102,7 @@ export class Redlock extends EventEmitter {
     this.retryCount = settings.retryCount;
     this.retryDelay = settings.retryDelay;
     this.retryJitter = settings.retryJitter;
-    this.servers = clients;
-    // The options of a client contain its password.
-    hideFromLogs(this, "servers");
+    hiddenServers.define(this, { servers: clients });
     const onFailure = (error: Error): void => void this.emit("clientError", error);
     ServerList.attach(this, clients as ScriptClient[], callScript, onFailure);
   }

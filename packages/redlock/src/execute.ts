@@ -1,7 +1,19 @@
-import { hideFromLogs, quorumSize, type Vote } from "@redlatch/core/internal";
-import { Failure, type RetrySettings, retry, type ServerList } from "@redlatch/drop-in";
+import { quorumSize, type Vote } from "@redlatch/core/internal";
+import {
+  Failure,
+  HiddenProperties,
+  type RetrySettings,
+  retry,
+  type ServerList,
+} from "@redlatch/drop-in";
 import { createExecutionError, ResourceLockedError } from "./errors.ts";
 import type { Client, ExecutionStats } from "./stats.ts";
+
+// These contain the clients, whose options contain the password.
+const hiddenVotes = new HiddenProperties<Pick<ExecutionStats, "votesFor" | "votesAgainst">>(
+  "votesFor",
+  "votesAgainst",
+);
 
 interface Voted {
   readonly votes: readonly Vote[];
@@ -44,11 +56,8 @@ function createStats(
     else votesAgainst.set(client, reportRefusal(servers, resources));
   }
   const membershipSize = nodes.length;
-  const stats = { membershipSize, quorumSize: quorumSize(membershipSize), votesFor, votesAgainst };
-  // These contain the clients, whose options contain the password.
-  hideFromLogs(stats, "votesFor");
-  hideFromLogs(stats, "votesAgainst");
-  return stats;
+  const stats = { membershipSize, quorumSize: quorumSize(membershipSize) };
+  return hiddenVotes.define(stats, { votesFor, votesAgainst });
 }
 
 function reportRefusal({ onFailure }: ServerList, resources: number): Error {

@@ -1,9 +1,10 @@
 import { EventEmitter } from "node:events";
-import { describeLazyValue, hideFromLogs, removePassword } from "@redlatch/core/internal";
+import { describeLazyValue, removePassword } from "@redlatch/core/internal";
 import {
   type CallScript,
   checkDuration,
   findHolding,
+  HiddenProperties,
   Holding,
   resolveCallSettings,
   resolveSettings,
@@ -24,18 +25,24 @@ const SHORTEST_MS = 10;
 const callScript: CallScript = (client, method, script, keyCount, args) =>
   client[method](script, keyCount, args);
 
+// A subclass of Redlock may have a client or a password in its own fields.
+const hiddenRedlock = new HiddenProperties<{ redlock: Redlock }>("redlock");
+// The options of a client contain its password.
+const hiddenClients = new HiddenProperties<{ clients: Set<Client> }>("clients");
+
 /** What `using` runs under the lock. */
 type Routine<Value> = (signal: RedlockAbortSignal) => Promise<Value>;
 
 /** A lock that is held until `expiration`. */
 export class Lock {
-  readonly redlock: Redlock;
-  readonly resources: string[];
+  // The constructor creates the properties, so that `redlock` is the first.
+  declare readonly redlock: Redlock;
+  declare readonly resources: string[];
   /** What the keys of the lock contain. With it, another process can make a `Lock` to extend or release this one. */
-  readonly value: string;
-  readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
+  declare readonly value: string;
+  declare readonly attempts: ReadonlyArray<Promise<ExecutionStats>>;
   /** In milliseconds since the epoch. 0 after the lock was released or extended. */
-  expiration: number;
+  declare expiration: number;
   #holding: Holding | undefined;
 
   constructor(
@@ -45,13 +52,11 @@ export class Lock {
     attempts: ReadonlyArray<Promise<ExecutionStats>>,
     expiration: number,
   ) {
-    this.redlock = redlock;
+    hiddenRedlock.define(this, { redlock });
     this.resources = resources;
     this.value = value;
     this.attempts = attempts;
     this.expiration = expiration;
-    // A subclass of Redlock may have a client or a password in its own fields.
-    hideFromLogs(this, "redlock");
   }
 
   /**
@@ -86,8 +91,8 @@ export class Lock {
 export class Redlock extends EventEmitter {
   // Otherwise it would depend on the build.
   static override readonly name: string = "Redlock";
-  readonly clients: Set<Client>;
-  readonly settings: Settings;
+  declare readonly clients: Set<Client>;
+  declare readonly settings: Settings;
 
   /** @throws Error for custom scripts, which are not supported. */
   constructor(
@@ -98,9 +103,7 @@ export class Redlock extends EventEmitter {
     super();
     // Without a listener, an `error` would end the process.
     this.on("error", () => {});
-    this.clients = new Set(clients as Iterable<Client>);
-    // The options of a client contain its password.
-    hideFromLogs(this, "clients");
+    hiddenClients.define(this, { clients: new Set(clients as Iterable<Client>) });
     if (this.clients.size === 0) throw new Error("Redlock needs at least one Redis client.");
     if (Object.values(scripts ?? {}).some(Boolean))
       throw new Error("@redlatch/redlock does not support custom scripts.");
