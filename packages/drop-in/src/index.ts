@@ -16,6 +16,6 @@ export { findHolding, Holding, toKeys } from "./holding.ts";
 export type { Lease } from "./lease.ts";
 export { type RetrySettings, retry } from "./retry.ts";
 export { ServerList } from "./server-list.ts";
-export { resolveCallSettings, resolveSettings } from "./settings.ts";
+export { chooseSetting, resolveCallSettings, resolveSettings } from "./settings.ts";
 export { isTie, repeatWhileTied } from "./tie.ts";
 export { BACKGROUND_MS, LONGEST_DELAY_MS, sleep, startTimer, subdivide } from "./timing.ts";

@@ -1,7 +1,12 @@
 import { expect, it } from "vitest";
 import { resolveCallSettings, resolveSettings, toCoreSettings } from "../src/index.ts";
 
-const DEFAULTS = Object.freeze({ driftFactor: 0.01, retryCount: 10, retryDelay: 200 });
+const DEFAULTS = Object.freeze({
+  driftFactor: 0.01,
+  retryCount: 10,
+  retryDelay: 200,
+  retryJitter: 100,
+});
 
 it("a constructor takes only numbers, including 0, and only the settings that it knows", () => {
   const given = { retryCount: 0, retryDelay: "50", other: 1 };
@@ -12,10 +17,11 @@ it("a constructor takes only numbers, including 0, and only the settings that it
 it("a call takes each setting from the last argument that has it, even as a string", () => {
   const first = { driftFactor: 0.2, retryCount: 3, retryDelay: 30 };
   const last = { driftFactor: 0, retryCount: "5", retryDelay: undefined };
-  expect(resolveCallSettings(DEFAULTS, first, last, undefined)).toEqual({
+  expect(resolveCallSettings(DEFAULTS, first, last)).toEqual({
     driftFactor: 0,
     retryCount: 5,
     retryDelay: 30,
+    retryJitter: 100,
   });
 });
 

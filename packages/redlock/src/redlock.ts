@@ -3,6 +3,7 @@ import { describeLazyValue, removePassword } from "@redlatch/core/internal";
 import {
   type CallScript,
   checkDuration,
+  chooseSetting,
   findHolding,
   HiddenProperties,
   Holding,
@@ -224,8 +225,15 @@ export class Redlock extends EventEmitter {
     if (typeof routine !== "function") throw new TypeError("using needs a routine to run.");
     const ttlMs = toTtlMs(duration);
     checkDuration("duration", duration);
-    const resolved = resolveCallSettings(DEFAULTS, this.settings, settings);
-    const { automaticExtensionThreshold } = resolved;
+    const automaticExtensionThreshold = chooseSetting(
+      settings?.automaticExtensionThreshold,
+      this.settings?.automaticExtensionThreshold,
+      DEFAULTS.automaticExtensionThreshold,
+    );
+    const resolved = {
+      ...resolveCallSettings(DEFAULTS, this.settings, settings),
+      automaticExtensionThreshold,
+    };
     if (automaticExtensionThreshold > duration - 100)
       throw new Error(
         `The duration must exceed automaticExtensionThreshold (${automaticExtensionThreshold}) by at least 100 ms, got ${duration}.`,

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { finish, fixRandom, useFakeTime } from "../../drop-in/test/fake-time.ts";
 import { MemoryClient } from "../../drop-in/test/memory-client.ts";
 import Redlock, { ExecutionError, type Lock, type Settings } from "../src/index.ts";
@@ -36,6 +36,26 @@ it("the driftFactor of the constructor or the call shortens a lock's expiration"
   const redlock = new Redlock([new MemoryClient()], { driftFactor: 0.1 });
   expect((await finish(redlock.acquire(["a"], 1_000))).expiration).toBe(898);
   expect((await finish(redlock.acquire(["b"], 1_000, { driftFactor: 0.2 }))).expiration).toBe(798);
+});
+
+it("settings and resources that a program changes between calls take effect", async () => {
+  const redlock = new Redlock([new MemoryClient()]);
+  const resources = ["a"];
+  await finish(redlock.acquire(resources, 1_000));
+  resources[0] = "b";
+  Object.assign(redlock.settings, { driftFactor: 0.1, automaticExtensionThreshold: 950 });
+  expect((await finish(redlock.acquire(resources, 1_000))).expiration).toBe(898);
+  await expect(redlock.using(["c"], 1_000, async () => {})).rejects.toThrow("(950)");
+});
+
+it("`using` passes all its settings to an overridden `acquire`", async () => {
+  const redlock = new Redlock([new MemoryClient()], { retryDelay: 7 });
+  const acquire = vi.spyOn(redlock, "acquire");
+  await finish(redlock.using(["a"], 1_000, { automaticExtensionThreshold: 300 }, async () => {}));
+  expect(acquire).toHaveBeenCalledWith(["a"], 1_000, {
+    ...redlock.settings,
+    automaticExtensionThreshold: 300,
+  });
 });
 
 it("a duration below 10 ms counts as 10 ms", async () => {
