@@ -24,6 +24,14 @@ it("the resources of a lock are a copy that cannot be changed", () => {
   expect(Object.isFrozen(resources)).toBe(true);
 });
 
+it("an array with a single resource is copied, too", () => {
+  const mine = ["a"];
+  const resources = normalizeResources(mine);
+  mine[0] = "b";
+  expect(resources).toEqual(["a"]);
+  expect(Object.isFrozen(resources)).toBe(true);
+});
+
 it("a lock can have 1,000 resources", () => {
   expect(normalizeResources(many(1_000))).toHaveLength(1_000);
 });
