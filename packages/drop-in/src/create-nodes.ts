@@ -36,7 +36,9 @@ export function createNodes(clients: readonly ScriptClient[], call: CallScript):
     // The replaced packages rely on the order, too. After a reconnect, ioredis repeats commands in their order.
     ordered: true,
     atMostOnce: false,
-    async send([name, script, keyCount, ...args]) {
+    async send(command) {
+      const [name, script, keyCount] = command;
+      const args = command.slice(3);
       // A stub in a test may have only `evalsha`, or an `eval` that returns nothing.
       const method = name === "EVAL" && typeof client.eval === "function" ? "eval" : "evalsha";
       return (await call(client as never, method, script as string, Number(keyCount), args)) ?? 0;

@@ -61,9 +61,11 @@ export class Holding {
     keys: readonly string[],
     settings: Settings,
   ): Promise<Holding | Failure> {
+    const total = servers.clients.length;
+    const waitForVotes = total === 1 ? untilVerdict : untilRead;
     const lease = await repeatWhileTied(
-      () => attempt(createClaim(servers, keys, settings.random.token(), settings), untilRead),
-      servers.clients.length,
+      () => attempt(createClaim(servers, keys, settings.random.token(), settings), waitForVotes),
+      total,
       settings.ttlMs,
     );
     if (lease instanceof Failure) return lease;

@@ -11,7 +11,16 @@ const PAUSE_MS = 200;
  *
  * @param total - The number of all servers.
  */
-export async function repeatWhileTied<Value>(
+export function repeatWhileTied<Value>(
+  operation: () => Promise<Value | Failure>,
+  total: number,
+  limitMs: number,
+): Promise<Value | Failure> {
+  // A single server cannot disagree with others.
+  return total === 1 ? operation() : repeat(operation, total, limitMs);
+}
+
+async function repeat<Value>(
   operation: () => Promise<Value | Failure>,
   total: number,
   limitMs: number,

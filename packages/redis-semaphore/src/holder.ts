@@ -172,7 +172,7 @@ export class Holder {
     const total = this.#nodeGroup.nodes.length;
     this.#attempts++;
     try {
-      const result = await (total === 1 ? request() : repeatWhileTied(request, total, lockTimeout));
+      const result = await repeatWhileTied(request, total, lockTimeout);
       if (result instanceof Failure) {
         // Programs know the errors of their driver.
         const vote = findFailure(result.votes);
