@@ -1,5 +1,7 @@
 import {
+  AnswerLog,
   type Command,
+  type NodeWithLog,
   type RedisNode,
   type SendOptions,
   systemClock,
@@ -31,10 +33,11 @@ const SHORT_WAIT_SHARE = 0.1;
  *
  * Each wait has a limit, because a client may never settle the commands of a connection that it has lost.
  */
-export class OrderedNode implements RedisNode {
+export class OrderedNode implements NodeWithLog {
   readonly name: string;
   readonly ordered = true;
   readonly atMostOnce = false;
+  readonly answerLog: AnswerLog = new AnswerLog(systemClock);
   readonly #node: RedisNode;
   readonly #lockTimeoutMs: number;
   /** How long to wait for a command that cannot delete the next lock, but only delay it. */
@@ -108,7 +111,7 @@ export class OrderedNode implements RedisNode {
     this.#unanswered = new Set();
     const answer = this.#writeRemoval(write);
     const ended = this.#completeRemoval(answer, earlier, write);
-    this.#holdBackUntil(Promise.all([this.#barrier, ended]));
+    this.#holdBackUntil(this.#barrier ? Promise.all([this.#barrier, ended]) : ended);
     return answer;
   }
 

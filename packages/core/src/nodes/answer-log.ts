@@ -53,8 +53,13 @@ export class AnswerLog {
 /** By client if the node names one, because all its nodes and their Redlocks share a connection. */
 const logs = new WeakMap<object, AnswerLog>();
 
+/** A node that is created for each lock brings its own log, because an entry in a WeakMap costs more than the log. */
+export interface NodeWithLog extends RedisNode {
+  readonly answerLog: AnswerLog;
+}
+
 export const findAnswerLog = (node: RedisNode): AnswerLog | undefined =>
-  logs.get(node.client ?? node);
+  (node as Partial<NodeWithLog>).answerLog ?? logs.get(node.client ?? node);
 
 /** Makes sure that the node has a log with the times of this clock. */
 export function startAnswerLog(node: RedisNode, clock: Clock): void {
