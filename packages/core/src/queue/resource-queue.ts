@@ -3,10 +3,10 @@ import { HeavyCalls, mergeInOrder } from "./heavy-calls.ts";
 import type { Arrival, QueueEntry } from "./queue-entry.ts";
 import type { AttemptRecord } from "./shared-attempts.ts";
 
+const NO_CALLS: ReadonlySet<QueueEntry> = new Set();
+
 /** The calls of this process for one resource. Only `LocalQueue` changes it. */
 export class ResourceQueue {
-  /** The calls that hold the resource or compete for it. */
-  readonly active: QueueEntry[] = [];
   /** How many of the active calls compete. */
   competitors = 0;
   /** How many may compete: only one after a failed attempt, and one more after each success. */
@@ -17,8 +17,9 @@ export class ResourceQueue {
   attempts: AttemptRecord | undefined;
   /** How many holders of weight 1 there can be. */
   #capacity: number;
-  /** The waiting calls with a weight of 1, and the others. */
-  readonly #light = new Set<QueueEntry>();
+  #active: QueueEntry[] = [];
+  /** The waiting calls with a weight of 1, and the others. Undefined without any, which saves a held lock 150 bytes. */
+  #light: Set<QueueEntry> | undefined;
   #heavy: HeavyCalls | undefined;
   /** The weights of all active calls, and of the holders among them. */
   #activeWeight = 0;
@@ -28,28 +29,35 @@ export class ResourceQueue {
     this.#capacity = capacity;
   }
 
+  /** The calls that hold the resource or compete for it. */
+  get active(): readonly QueueEntry[] {
+    return this.#active;
+  }
+
   /** How many calls wait, compete or hold. */
   get size(): number {
     const holders = this.active.length - this.competitors;
-    return holders + this.#light.size + (this.#heavy?.countUpTo(Infinity) ?? 0);
+    return holders + (this.#light?.size ?? 0) + (this.#heavy?.countUpTo(Infinity) ?? 0);
   }
 
   get isEmpty(): boolean {
-    return this.active.length === 0 && this.#light.size === 0 && !this.#heavy;
+    return this.active.length === 0 && !this.#light && !this.#heavy;
   }
 
   /** The calls that do not hold the resource yet, in the order in which they came. Heavy ones count only if they fit. */
   get waiting(): Iterable<QueueEntry> {
-    if (!this.#heavy) return this.#light;
-    return mergeInOrder([this.#light, ...this.#heavy.listUpTo(this.#capacity)]);
+    const light = this.#light ?? NO_CALLS;
+    if (!this.#heavy) return light;
+    return mergeInOrder([light, ...this.#heavy.listUpTo(this.#capacity)]);
   }
 
   get waitingCount(): number {
-    return this.#light.size + (this.#heavy?.countUpTo(this.#capacity) ?? 0);
+    return (this.#light?.size ?? 0) + (this.#heavy?.countUpTo(this.#capacity) ?? 0);
   }
 
   addWaiting(entry: QueueEntry): void {
     if (getWeight(entry.primitive) === 1) {
+      this.#light ??= new Set();
       this.#light.add(entry);
       return;
     }
@@ -59,8 +67,9 @@ export class ResourceQueue {
 
   /** Returns whether the call has waited. */
   deleteWaiting(entry: QueueEntry): boolean {
-    if (getWeight(entry.primitive) === 1) return this.#light.delete(entry);
-    const hasWaited = this.#heavy?.delete(entry) ?? false;
+    const calls = getWeight(entry.primitive) === 1 ? this.#light : this.#heavy;
+    const hasWaited = calls?.delete(entry) ?? false;
+    if (this.#light?.size === 0) this.#light = undefined;
     if (this.#heavy?.isEmpty) this.#heavy = undefined;
     return hasWaited;
   }
@@ -74,7 +83,9 @@ export class ResourceQueue {
 
   /** Adds a call to the active ones, as a competitor. */
   activate(entry: QueueEntry): void {
-    this.active.push(entry);
+    // The first `push` would reserve room for 17 calls. The literal is copied for the same reason as in `shortLived`.
+    if (this.#active.length === 0) this.#active = [entry].slice();
+    else this.#active.push(entry);
     this.competitors++;
     this.#activeWeight += getWeight(entry.primitive);
   }
@@ -87,7 +98,7 @@ export class ResourceQueue {
 
   deactivate(entry: QueueEntry): void {
     const weight = getWeight(entry.primitive);
-    this.active.splice(this.active.indexOf(entry), 1);
+    this.#active.splice(this.#active.indexOf(entry), 1);
     this.#activeWeight -= weight;
     if (entry.lease) this.#heldWeight -= weight;
     else this.competitors--;
