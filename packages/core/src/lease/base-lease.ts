@@ -123,7 +123,8 @@ export abstract class BaseLease implements ExtendedLease {
     if (this.state !== "held") return;
     const { extender } = this;
     const dueMs = Math.min(this.untilDeadlineMs(), extender.dueMs(), extender.unreadMs());
-    this.#cancelTimer = this.startTimer(Math.max(0, dueMs), () => this.#check());
+    // A bound function takes half the memory of a closure.
+    this.#cancelTimer = this.startTimer(Math.max(0, dueMs), this.#check.bind(this));
   }
 
   /**
