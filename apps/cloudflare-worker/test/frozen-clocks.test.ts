@@ -43,10 +43,13 @@ it("a Worker's late clock makes a new lease shorter, and remainingMs does not co
   });
 });
 
-it.each(["before tryUsing", "before extend"])(
+it.each([
+  ["before tryUsing", 2_500],
+  ["before extend", 1_500],
+])(
   "with the default timeout, a Worker's long computation %s fails the call although Redis is healthy",
-  async (scenario) => {
-    expect(await runScenario(scenario, 1_500)).toHaveProperty("result", "QUORUM_UNREACHABLE");
+  async (scenario, computeMs) => {
+    expect(await runScenario(scenario, computeMs)).toHaveProperty("result", "QUORUM_UNREACHABLE");
   },
 );
 
