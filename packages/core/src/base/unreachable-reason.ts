@@ -9,7 +9,8 @@ import type { Vote } from "./vote.ts";
  *   message says what to change.
  * - `full_server`: a server is out of memory, or so full that it may evict the lock. Free some memory.
  * - `outage`: servers are down, slow, or fail in any other way. A wrong address looks the same. Try again later.
- * - `pause`: servers abstain after a restart or failover. Try again after the `quarantinedMs` of their votes.
+ * - `pause`: servers abstain after a restart or failover. Try again after the `quarantinedMs` of their votes, if
+ *   there are any.
  * - `busy_process`: the call has waited for half of its TTL behind this process' earlier commands, or its lock expired
  *   before this process could use it. Start fewer calls concurrently, or raise `ttlMs`.
  *

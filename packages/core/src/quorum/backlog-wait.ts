@@ -8,7 +8,7 @@ export interface OverdueCommand {
   readonly dueMs: number;
   /** When the wait ends, even if the node keeps answering. */
   readonly endMs: number;
-  /** When the node counts as silent because the others are much faster. Infinity as long as its answer is needed. */
+  /** When the node counts as silent because the others are much faster. Infinity while that is not known. */
   findLaggingMs(): number;
   /** When the node last answered a command that was sent before this one. */
   findLastAnswerMs(): number;

@@ -179,6 +179,21 @@ it("a slow minority times out although it answers, so it delays neither a try no
   expect(failures).toMatchObject([{ node: "s2" }]);
 });
 
+it("while one of three nodes hangs, the others keep their time for a backlog after a stall", async () => {
+  const world = new Deployment(3);
+  world.servers[2]!.hang();
+  const redlock = world.redlock(NO_LIST, slowDown(world, 40));
+  for (const name of ["a", "b", "c"]) await world.run(redlock.using(name, work));
+  world.servers[1]!.hang();
+  await world.run(redlock.acquire("d", { waitMs: 0 }).catch(() => {}));
+  world.servers[1]!.resume();
+
+  // The first calls would show a recovery if they were answered in time.
+  for (const call of startBatch(15, (name) => redlock.inspect(name))) call.catch(() => {});
+  const calls = startBatch(40, (name) => redlock.acquire(name, { waitMs: 0 }));
+  expect(await world.run(Promise.all(calls))).toHaveLength(40);
+});
+
 it("a node that is a little slower than the others does not time out in a batch", async () => {
   const world = new Deployment(3);
   const adapt = (node: RedisNode) => slowDown(world, node.name === "s2" ? 45 : 30)(node);

@@ -136,7 +136,7 @@ describe("if an outer lock is lost during a call that was given its signal", () 
   });
 });
 
-it("neither logs nor the listeners of `lost` get the work's error", async () => {
+it("logs show only the message of the work's error, and the listeners of `lost` get none of it", async () => {
   const lost: RedlockError[] = [];
   redlock.on("lost", ({ error }) => lost.push(error));
   soon(loseKeys);
