@@ -24,8 +24,10 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
-  /** Wakes many sleeping calls in batches, whose commands share their writes and do not block the process. */
-  readonly batchTimer: SharedTimer;
+  /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would block the process. */
+  readonly pauseTimer: SharedTimer;
+  /** Wakes all calls that are due in one tick, so that their commands share their writes. */
+  readonly pollTimer: SharedTimer;
   /** Calls of `using`, from their wait to their release. */
   readonly runningWork: WaitGroup;
   /** The ID of the latest run of each scheduled job, by its name. */
@@ -41,7 +43,8 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
     fencingTokens: new FencingTokenSource(),
     activeWaits: new LinkedList(),
     timer,
-    batchTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
+    pauseTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
+    pollTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true, batchSize: Infinity }),
     leases,
     leaseCount: new WaitGroup(),
     restartWatch: RestartWatch.ifNeeded(nodeGroup, settings, leases, timer),

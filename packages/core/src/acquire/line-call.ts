@@ -63,13 +63,12 @@ export class LineCall extends Call {
     const retriesImmediately = statuses.length > 0 && this.#updatePlace(failure, statuses);
     const delayMs = retriesImmediately ? 0 : this.#chooseDelayMs(failure, statuses);
     const isNext = isNextInLine(statuses);
+    if (!isNext) this.#expectsWakeUp = true;
 
     // If nobody can get the lock, a release would not help, and other tasks need not try.
     const isBlocked = isBlockedByQuarantine(failure);
     this.#timer.listen(isBlocked ? [] : this.#chooseChannels(isNext, delayMs));
     if (!isBlocked) this.turn.yieldResources();
-    // Only a subscriber hears if those ahead give up instead of taking the lock.
-    if (!isNext && this.#timer.isSubscribed) this.#expectsWakeUp = true;
 
     if (retriesImmediately) this.#hasRetriedImmediately = true;
     else await this.#timer.sleep(delayMs, countAhead(statuses));

@@ -1,7 +1,7 @@
 import { roundTimeoutMs } from "../base/settings.ts";
 import { untilPauseEndsMs } from "../nodes/server-check.ts";
+import type { Clock } from "../runtime/clock.ts";
 import { backoffMs, FAILURES_UNTIL_LONGEST, splitVoteDelayMs } from "../waiting/backoff.ts";
-import type { ChannelNews } from "../waiting/subscriptions.ts";
 import type { Call } from "./call.ts";
 import {
   type FailedAttempt,
@@ -43,9 +43,7 @@ export class RetryTimer {
   #hasMessage = false;
   #isSleeping = false;
   #wake: (() => void) | undefined;
-  readonly #onMessage = (news: ChannelNews): void => {
-    // The attempt in flight was sent after the subscription, so it will find any release that came before that.
-    if (news === "confirmation" && !this.#isSleeping) return;
+  readonly #onMessage = (): void => {
     this.#hasMessage = true;
     this.#failures = 0;
     this.#wake?.();
@@ -82,7 +80,7 @@ export class RetryTimer {
   /** Stops listening, and ends the sleep if there is one. */
   interrupt(): void {
     this.listen(NO_CHANNELS);
-    if (this.#isSleeping) this.#onMessage("message");
+    if (this.#isSleeping) this.#onMessage();
   }
 
   /**
@@ -131,16 +129,16 @@ export class RetryTimer {
     const keepWake = (wake: () => void): void => {
       this.#wake = wake;
     };
-    const options = this.#wakesInBatch() ? { timer: engine.batchTimer } : undefined;
-    if (!this.#hasMessage) await wait.sleep(sleepMs, keepWake, options);
+    if (!this.#hasMessage) await wait.sleep(sleepMs, keepWake, { timer: this.#chooseTimer() });
     this.#isSleeping = false;
   }
 
-  /** Whether many calls may be due at the same time. */
-  #wakesInBatch(): boolean {
+  #chooseTimer(): Pick<Clock, "after"> {
     const { engine, blockingPauseMs } = this.#call;
-    if (blockingPauseMs !== undefined) return true;
-    return engine.activeWaits.size > OWN_TIMERS && !engine.nodeGroup.platform.isolatesCalls;
+    const { clock, platform } = engine.nodeGroup;
+    if (blockingPauseMs !== undefined) return engine.pauseTimer;
+    const sharesTimer = engine.activeWaits.size > OWN_TIMERS && !platform.isolatesCalls;
+    return sharesTimer ? engine.pollTimer : clock;
   }
 
   /**

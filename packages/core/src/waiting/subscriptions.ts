@@ -8,24 +8,19 @@ const LINGER_MS = 1_000;
 /** Subscriptions whose last listeners leave within this time end together, so that their commands share a write. */
 const TOGETHER_MS = 20;
 
-/** It ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
+/** A subscription ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
 const UNHEARD_RELEASES = 4;
-
-/** A listener also hears of the first confirmation, because it may have missed a message before that. */
-export type ChannelNews = "message" | "confirmation";
-
-type ChannelListener = (news: ChannelNews) => void;
 
 /** The subscriptions to one channel. */
 interface Subscription {
   readonly channel: string;
-  readonly listeners: Set<ChannelListener>;
+  readonly listeners: Set<() => void>;
   /** By node: resolves with the function that ends it. */
   readonly ends: (Promise<void | (() => Promise<void>)> | undefined)[];
   /** How many messages have come since the last listener left. */
   unheard: number;
   isConfirmed?: boolean;
-  /** Set while it has no listener: the subscriptions with which it will end. */
+  /** The subscriptions with which it was last due to end. */
   endsWith?: Set<Subscription> | undefined;
 }
 
@@ -48,7 +43,8 @@ export class Subscriptions {
     return this.#subscriptions.get(channel)?.isConfirmed === true;
   }
 
-  add(channel: string, listener: ChannelListener): void {
+  /** Calls `listener` at each message, and at the first confirmation, as one may have been missed before it. */
+  add(channel: string, listener: () => void): void {
     const subscription: Subscription = this.#subscriptions.get(channel) ?? {
       channel,
       listeners: new Set(),
@@ -68,10 +64,10 @@ export class Subscriptions {
   notifyLocally(channel: string): void {
     const subscription = this.#subscriptions.get(channel);
     if (subscription && !subscription.isConfirmed)
-      for (const listener of subscription.listeners) listener("message");
+      for (const listener of subscription.listeners) listener();
   }
 
-  delete(channel: string, listener: ChannelListener): void {
+  delete(channel: string, listener: () => void): void {
     const subscription = this.#subscriptions.get(channel);
     if (!subscription?.listeners.delete(listener) || subscription.listeners.size > 0) return;
     const { background } = this.#nodeGroup;
@@ -82,7 +78,8 @@ export class Subscriptions {
   #endLater(subscription: Subscription): void {
     const { clock, background } = this.#nodeGroup;
     const nowMs = clock.monotonicMs();
-    if (!this.#unused || nowMs > this.#unused.sinceMs + TOGETHER_MS) {
+    // When a test ends its fake timers, the clock may jump back.
+    if (!this.#unused || Math.abs(nowMs - this.#unused.sinceMs) > TOGETHER_MS) {
       const subscriptions = new Set<Subscription>();
       this.#unused = { subscriptions, sinceMs: nowMs };
       background.schedule(LINGER_MS, () => {
@@ -100,10 +97,8 @@ export class Subscriptions {
     subscription: Subscription,
   ): Promise<void | (() => Promise<void>)> {
     try {
-      const end = await node.subscribe?.(subscription.channel, () =>
-        this.#notify(subscription, "message"),
-      );
-      if (!subscription.isConfirmed) this.#notify(subscription, "confirmation");
+      const end = await node.subscribe?.(subscription.channel, () => this.#notify(subscription));
+      if (!subscription.isConfirmed) this.#notify(subscription);
       subscription.isConfirmed = true;
       return end;
     } catch (error) {
@@ -112,9 +107,9 @@ export class Subscriptions {
     }
   }
 
-  #notify(subscription: Subscription, news: ChannelNews): void {
+  #notify(subscription: Subscription): void {
     const { listeners, ends } = subscription;
-    for (const listener of listeners) listener(news);
+    for (const listener of listeners) listener();
     if (listeners.size > 0) return;
     // Otherwise each release of a busy lock would wake all processes that have waited first during the last second.
     subscription.unheard++;

@@ -1,19 +1,7 @@
 import { expect, it } from "vitest";
-import { only, slowReply } from "../recording-node.ts";
 import { createSetup } from "../test-setup.ts";
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, id) => `item:${id}`);
-
-it("a subscription that is confirmed during an attempt causes no further attempt", async () => {
-  const setup = createSetup(1, { canSubscribe: true });
-  setup.occupy([0], 1_000);
-  setup.node(0).fault = only("acquire", slowReply(setup.clock, 1));
-  const waiting = setup.redlock().acquire("a");
-  await setup.clock.advance(20);
-  // The second attempt puts the call into the line.
-  expect(setup.sent("acquire")).toHaveLength(2);
-  await setup.release(await setup.run(waiting));
-});
 
 it("subscriptions whose calls end within a few milliseconds end together", async () => {
   const setup = createSetup(1, { canSubscribe: true });
@@ -36,7 +24,7 @@ it.each([
   { calls: 400, areShared: false },
   { calls: 600, areShared: true },
 ])(
-  "many waiting calls share their timers, and all get their locks: %j",
+  "waiting calls share their timers only if there are over 500: %j",
   async ({ calls, areShared }) => {
     const setup = createSetup(1);
     const redlock = setup.redlock();
@@ -49,3 +37,18 @@ it.each([
     expect(await setup.run(Promise.all(waits))).toEqual(names(calls));
   },
 );
+
+it("many waiting calls that are due together all poll in the same tick", async () => {
+  const setup = createSetup(1);
+  const redlock = setup.redlock();
+  const waits = names(1_200).map((name) => {
+    setup.occupy([0], 20, "other", `lock:${name}`);
+    return redlock.using(name, () => {});
+  });
+  await setup.clock.advance(10);
+  const before = setup.sent("acquire").length;
+  setup.clock.runNext();
+  await setup.clock.settle();
+  expect(setup.sent("acquire").length - before).toBe(1_200);
+  await setup.run(Promise.all(waits));
+});
