@@ -5,7 +5,10 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 /** How long a subscription outlives its last listener. Under contention the next one comes soon. */
 const LINGER_MS = 1_000;
 
-/** Subscriptions whose last listeners leave within this time end together, so that their commands share a write. */
+/** Up to this many subscriptions have a timer each. */
+const OWN_TIMERS = 500;
+
+/** Beyond that, those whose last listeners leave within this time end together, so that their commands share a write. */
 const TOGETHER_MS = 20;
 
 /** A subscription ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
@@ -32,7 +35,9 @@ export class Subscriptions {
   readonly #nodeGroup: NodeGroup;
   readonly #subscriptions = new Map<string, Subscription>();
   /** The subscriptions that have lost their last listener most recently, and since when by the monotonic clock. */
-  #unused: { readonly subscriptions: Set<Subscription>; readonly sinceMs: number } | undefined;
+  #latestEnding:
+    | { readonly subscriptions: Set<Subscription>; readonly sinceMs: number }
+    | undefined;
 
   constructor(nodeGroup: NodeGroup) {
     this.#nodeGroup = nodeGroup;
@@ -78,17 +83,20 @@ export class Subscriptions {
   #endLater(subscription: Subscription): void {
     const { clock, background } = this.#nodeGroup;
     const nowMs = clock.monotonicMs();
-    // When a test ends its fake timers, the clock may jump back.
-    if (!this.#unused || Math.abs(nowMs - this.#unused.sinceMs) > TOGETHER_MS) {
-      const subscriptions = new Set<Subscription>();
-      this.#unused = { subscriptions, sinceMs: nowMs };
-      background.schedule(LINGER_MS, () => {
-        // Fake timers may fire although the clock stands still.
-        if (this.#unused?.subscriptions === subscriptions) this.#unused = undefined;
-        for (const unused of subscriptions) this.#end(unused);
-      });
+    const latest = this.#latestEnding;
+    const sharesTimer = latest && this.#subscriptions.size > OWN_TIMERS;
+    if (sharesTimer && nowMs <= latest.sinceMs + TOGETHER_MS) {
+      subscription.endsWith = latest.subscriptions.add(subscription);
+      return;
     }
-    subscription.endsWith = this.#unused.subscriptions.add(subscription);
+    const subscriptions = new Set([subscription]);
+    subscription.endsWith = subscriptions;
+    this.#latestEnding = { subscriptions, sinceMs: nowMs };
+    background.schedule(LINGER_MS, () => {
+      // Fake timers may fire although the clock stands still.
+      if (this.#latestEnding?.subscriptions === subscriptions) this.#latestEnding = undefined;
+      for (const unused of subscriptions) this.#end(unused);
+    });
   }
 
   async #subscribe(

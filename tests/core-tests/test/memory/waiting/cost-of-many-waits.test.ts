@@ -3,12 +3,12 @@ import { createSetup } from "../test-setup.ts";
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, id) => `item:${id}`);
 
-it("subscriptions whose calls end within a few milliseconds end together", async () => {
+it("hundreds of subscriptions whose calls end within a few milliseconds end together", async () => {
   const setup = createSetup(1, { canSubscribe: true });
   const { memory } = setup.node(0);
   const redlock = setup.redlock();
-  const calls = names(10).map((name, index) => {
-    setup.occupy([0], 100 + index, "other", `lock:${name}`);
+  const calls = names(300).map((name, index) => {
+    setup.occupy([0], 100 + (index % 10), "other", `lock:${name}`);
     return redlock.using(name, () => {});
   });
   await setup.run(Promise.all(calls));
@@ -17,7 +17,7 @@ it("subscriptions whose calls end within a few milliseconds end together", async
     counts.add(memory.subscriptions);
     await setup.clock.advance(1);
   }
-  expect([...counts]).toEqual([20, 0]);
+  expect([...counts]).toEqual([600, 0]);
 });
 
 it.each([
