@@ -64,13 +64,16 @@ function near(a: unknown, b: unknown, tolerance: number): boolean {
 
 const sorted = (reply: unknown): unknown => (Array.isArray(reply) ? [...reply].sort() : reply);
 
-/** `held <remaining ms> <value>`. */
+/** `held <remaining ms> <value>`, perhaps after `key <number>`. */
 function sameHolding(a: unknown, b: unknown, toleranceMs: number): boolean {
-  const [mine, other] = [a, b].map((reply) => /^held (\d[\d.e+]*) (.*)$/s.exec(String(reply)));
+  const [mine, other] = [a, b].map((reply) =>
+    /^(key \d+ )?held (\d[\d.e+]*) (.*)$/s.exec(String(reply)),
+  );
   return (
     !!mine &&
     !!other &&
-    mine[2] === other[2] &&
-    near(Number(mine[1]), Number(other[1]), toleranceMs)
+    mine[1] === other[1] &&
+    mine[3] === other[3] &&
+    near(Number(mine[2]), Number(other[2]), toleranceMs)
   );
 }
