@@ -40,7 +40,8 @@ describe.each(drivers)("$driver", ({ createClient, createClientPool }) => {
       );
       const nodes = clients.map((client) => nodeRedisNode(client));
       await Promise.all(clients.map((client) => client.connect()));
-      await new Redlock(nodes, PATIENT).acquire("a");
+      // Its extensions would fail after this test, and warn during another one.
+      await new Redlock(nodes, { ...PATIENT, autoExtend: false }).acquire("a");
       for (const server of pool.servers)
         await expect.poll(() => server.command("EXISTS", "lock:a")).toBe(1);
     },

@@ -26,9 +26,9 @@ async function setUp() {
 const work = () => "done";
 const RAN = { ran: true, value: "done" };
 
-it("if replies are 2 s late, Upstash's client succeeds, but tryUsing needs a higher nodeTimeoutMs", async () => {
+it("if replies are 2.5 s late, Upstash's client succeeds, but tryUsing needs a higher nodeTimeoutMs", async () => {
   const { database, redis, redlock } = await setUp();
-  database.delay(2_000);
+  database.delay(2_500);
   const advised = { nodeTimeoutMs: 3_000, ttlMs: 15_000 };
   await Promise.all([
     expect(redis.set("own", 1)).resolves.toBe("OK"),
