@@ -468,3 +468,13 @@ it.each([1, 3])("ordinary locks on %i servers create no test key", async (server
   expect(await setup.run(releaseByOwner(holder, "a", ann))).toBe("released");
   expect(listTestKeys(setup)).toEqual([]);
 });
+
+it("a second name has no vote if the first one does not answer the comparison, however long the round waits", async () => {
+  const setup = createPair();
+  setup.node(0).fault = (sent, execute) =>
+    sent.command.includes(":0") ? lost(sent, execute) : execute();
+  setup.node(2).fault = refused;
+  const error = await setup.failure(setup.redlock().tryAcquire("a"));
+  expect(error).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+  setup.node(2).fault = undefined;
+});
