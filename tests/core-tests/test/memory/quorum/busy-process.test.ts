@@ -106,6 +106,17 @@ it("a process that was busy learns half a timeout later that no node answers", a
   for (const { memory } of setup.nodes) memory.resume();
 });
 
+it("the time for which a process was busy counts against a try's wait for a stall", async () => {
+  const setup = createSetup();
+  for (const { memory } of setup.nodes) memory.hang();
+  const trying = setup.redlock().tryAcquire("a");
+  await setup.clock.settle();
+  compute(setup, 2_000);
+  expect(await setup.failure(trying)).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+  expect(setup.clock.now).toBe(2_250);
+  for (const { memory } of setup.nodes) memory.resume();
+});
+
 it("an unanswered extension times out as soon as a long task is over, so that time is left for another", async () => {
   const setup = createSetup(1);
   const lease = await setup.run(setup.redlock().acquire("a"));
