@@ -11,7 +11,10 @@ const OWN_TIMERS = 500;
 /** Beyond that, those whose last listeners leave within this time end together, so that their commands share a write. */
 const TOGETHER_MS = 20;
 
-/** A subscription ends sooner after this many releases that nobody has listened to. They cost about as much as subscribing again. */
+/**
+ * A subscription ends sooner after this many releases that nobody has listened to. They cost about as much as
+ * subscribing again.
+ */
 const UNHEARD_RELEASES = 4;
 
 /** The subscriptions to one channel. */
@@ -23,8 +26,16 @@ interface Subscription {
   /** How many messages have come since the last listener left. */
   unheard: number;
   isConfirmed?: boolean;
-  /** The subscriptions with which it was last due to end. */
-  endsWith?: Set<Subscription> | undefined;
+  /** Set while it has no listener. */
+  ending?: Ending | undefined;
+}
+
+/** Subscriptions without listeners that end with one timer. */
+interface Ending {
+  readonly subscriptions: Set<Subscription>;
+  /** When the first of them lost its last listener, by the monotonic clock. */
+  readonly sinceMs: number;
+  readonly cancelTimer: () => void;
 }
 
 /**
@@ -34,10 +45,7 @@ interface Subscription {
 export class Subscriptions {
   readonly #nodeGroup: NodeGroup;
   readonly #subscriptions = new Map<string, Subscription>();
-  /** The subscriptions that have lost their last listener most recently, and since when by the monotonic clock. */
-  #latestEnding:
-    | { readonly subscriptions: Set<Subscription>; readonly sinceMs: number }
-    | undefined;
+  #latestEnding: Ending | undefined;
 
   constructor(nodeGroup: NodeGroup) {
     this.#nodeGroup = nodeGroup;
@@ -57,7 +65,7 @@ export class Subscriptions {
       unheard: 0,
     };
     this.#subscriptions.set(channel, subscription);
-    subscription.endsWith?.delete(subscription);
+    this.#cancelEnd(subscription);
     subscription.unheard = 0;
     subscription.listeners.add(listener);
     this.#nodeGroup.nodes.forEach((node, index) => {
@@ -81,22 +89,31 @@ export class Subscriptions {
   }
 
   #endLater(subscription: Subscription): void {
-    const { clock, background } = this.#nodeGroup;
-    const nowMs = clock.monotonicMs();
-    const latest = this.#latestEnding;
-    const sharesTimer = latest && this.#subscriptions.size > OWN_TIMERS;
-    if (sharesTimer && nowMs <= latest.sinceMs + TOGETHER_MS) {
-      subscription.endsWith = latest.subscriptions.add(subscription);
-      return;
-    }
-    const subscriptions = new Set([subscription]);
-    subscription.endsWith = subscriptions;
-    this.#latestEnding = { subscriptions, sinceMs: nowMs };
-    background.schedule(LINGER_MS, () => {
-      // Fake timers may fire although the clock stands still.
-      if (this.#latestEnding?.subscriptions === subscriptions) this.#latestEnding = undefined;
-      for (const unused of subscriptions) this.#end(unused);
+    const nowMs = this.#nodeGroup.clock.monotonicMs();
+    const latest = this.#subscriptions.size > OWN_TIMERS ? this.#latestEnding : undefined;
+    const isRecent = latest && nowMs <= latest.sinceMs + TOGETHER_MS;
+    const ending = isRecent ? latest : this.#startEnding(nowMs);
+    ending.subscriptions.add(subscription);
+    subscription.ending = ending;
+    this.#latestEnding = ending;
+  }
+
+  #startEnding(sinceMs: number): Ending {
+    const subscriptions = new Set<Subscription>();
+    const cancelTimer = this.#nodeGroup.background.schedule(LINGER_MS, () => {
+      for (const subscription of subscriptions) this.#end(subscription);
     });
+    return { subscriptions, sinceMs, cancelTimer };
+  }
+
+  #cancelEnd(subscription: Subscription): void {
+    const { ending } = subscription;
+    if (!ending) return;
+    subscription.ending = undefined;
+    ending.subscriptions.delete(subscription);
+    if (ending.subscriptions.size > 0) return;
+    ending.cancelTimer();
+    if (this.#latestEnding === ending) this.#latestEnding = undefined;
   }
 
   async #subscribe(
@@ -128,7 +145,8 @@ export class Subscriptions {
     // Messages may still arrive for a subscription that has ended, when the channel has a new one already.
     if (this.#subscriptions.get(subscription.channel) !== subscription) return;
     this.#subscriptions.delete(subscription.channel);
-    subscription.endsWith?.delete(subscription);
-    for (const ending of subscription.ends) ending?.then((end) => end?.()).catch(() => {});
+    this.#cancelEnd(subscription);
+    for (const subscribing of subscription.ends)
+      subscribing?.then((end) => end?.()).catch(() => {});
   }
 }

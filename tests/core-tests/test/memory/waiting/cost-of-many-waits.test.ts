@@ -52,3 +52,15 @@ it("many waiting calls that are due together all poll in the same tick", async (
   expect(setup.sent("acquire").length - before).toBe(1_200);
   await setup.run(Promise.all(waits));
 });
+
+it("waits for one lock that follow each other leave no more timers than a single one", async () => {
+  const setup = createSetup(1, { canSubscribe: true });
+  const redlock = setup.redlock();
+  const waitOnce = async (): Promise<number> => {
+    setup.occupy([0], 5);
+    await setup.run(redlock.using("a", () => {}));
+    return setup.clock.pendingTimers;
+  };
+  const timers = await waitOnce();
+  for (let wait = 0; wait < 20; wait++) expect(await waitOnce()).toBe(timers);
+});
