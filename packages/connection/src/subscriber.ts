@@ -12,9 +12,9 @@ import { isWorkerd } from "./runtime/per-request.ts";
 import { after, startStopwatch } from "./runtime/timer.ts";
 import { IDLE_MS, SILENCE_MS } from "./time-limits.ts";
 
-/** The pause before a lost connection is opened again. */
+/** The delay before a lost connection is opened again. */
 const RETRY_MS = 250;
-/** The pause after the server has turned a connection away. */
+/** The delay after the server has turned a connection away. */
 const REFUSED_LOGIN_RETRY_MS = 5_000;
 /** How long subscriptions that the server refuses to end pile up before their connection is replaced. */
 const CLEANUP_MS = 1_000;
@@ -43,8 +43,8 @@ export class Subscriber {
   async subscribe(channel: string, listener: () => void): Promise<() => Promise<void>> {
     const client = this.#client;
     const failure = this.#failure;
-    const isPausing = failure !== undefined && performance.now() < failure.untilMs;
-    if (!client.isOpen || isPausing) throw notSent(client.name, client, failure?.cause);
+    const isDelaying = failure !== undefined && performance.now() < failure.untilMs;
+    if (!client.isOpen || isDelaying) throw notSent(client.name, client, failure?.cause);
     this.#reuseIdleConnection();
     // A new function for each call, so that a listener that is added twice counts as two subscriptions.
     const onMessage = (): void => listener();

@@ -2,8 +2,8 @@ import { hasNoReplyYet, quorumSize, type Vote } from "@redlatch/core/internal";
 import { Failure } from "./failure.ts";
 import { sleep } from "./timing.ts";
 
-/** The longest pause between two rounds, in milliseconds. It is random, so that competitors do not tie again. */
-const PAUSE_MS = 200;
+/** The longest delay between two rounds, in milliseconds. It is random, so that competitors do not tie again. */
+const DELAY_MS = 200;
 
 /**
  * Repeats an operation for up to `limitMs` while the servers that answer disagree, and slow ones would decide. The core
@@ -30,7 +30,7 @@ async function repeat<Value>(
     const result = await operation();
     const isTied = result instanceof Failure && isTie(result.votes, total);
     if (!isTied || performance.now() >= endMs) return result;
-    await sleep(Math.random() * PAUSE_MS);
+    await sleep(Math.random() * DELAY_MS);
   }
 }
 

@@ -53,7 +53,7 @@ const CLUSTER_SETTINGS = {
   scaleReads: "master",
   // Otherwise commands would fail while the connection to their master is being opened.
   enableOfflineQueue: true,
-  // The defaults of ioredis. A lock has to follow a slot that moves, and a vote is worthless after a long pause.
+  // The defaults of ioredis. A lock has to follow a slot that moves, and a vote is worthless after a long delay.
   maxRedirections: 16,
   retryDelayOnMoved: 0,
   retryDelayOnTryAgain: 100,

@@ -119,8 +119,8 @@ export class Locker {
     return `${this.#isRedlock ? "redlock-" : ""}${this.kind.name}`;
   }
 
-  /** The pause after an attempt that took `attemptMs`. */
-  #pauseMs(attemptMs: number): number {
+  /** The delay after an attempt that took `attemptMs`. */
+  #delayMs(attemptMs: number): number {
     const jitterMs = Math.min(Math.max(2 * attemptMs, JITTER_MS.least), JITTER_MS.most);
     return this.settings.retryInterval + (this.#isRedlock ? Math.random() * jitterMs : 0);
   }
@@ -141,7 +141,7 @@ export class Locker {
         // A stall may outlast one attempt and still end within `acquireTimeout`.
         if (wait.waitedMs() - startMs <= lockTimeout / 2 || !mayRetry()) throw error;
       }
-      await wait.sleep(Math.min(this.#pauseMs(wait.waitedMs() - startMs), wait.leftMs()));
+      await wait.sleep(Math.min(this.#delayMs(wait.waitedMs() - startMs), wait.leftMs()));
     }
   }
 

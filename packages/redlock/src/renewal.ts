@@ -10,7 +10,7 @@ export type RedlockAbortSignal = AbortSignal & { error?: Error };
 const EXTEND_AT = 1 / 4;
 
 /** The shortest time between two extensions, in milliseconds. */
-const SHORTEST_PAUSE_MS = 20;
+const SHORTEST_DELAY_MS = 20;
 
 /** The public members of a lock. Subclasses and tests may have replaced them. */
 interface Renewable<Lock> {
@@ -40,7 +40,7 @@ export class Renewal<Lock extends Renewable<Lock>> {
   ) {
     const validityMs = durationMs * (1 - settings.driftFactor);
     const untilThresholdMs = validityMs - (settings.automaticExtensionThreshold || 0);
-    const intervalMs = Math.max(untilThresholdMs, SHORTEST_PAUSE_MS);
+    const intervalMs = Math.max(untilThresholdMs, SHORTEST_DELAY_MS);
     this.#marginMs = validityMs - subdivide(intervalMs, durationMs * EXTEND_AT);
     this.#durationMs = durationMs;
     this.#findLease = findLease;
@@ -74,7 +74,7 @@ export class Renewal<Lock extends Renewable<Lock>> {
 
   async #extend(): Promise<void> {
     // The retries of `extend` may end too early, or come too late.
-    this.#schedule(Math.max(this.#leftMs / 2, SHORTEST_PAUSE_MS));
+    this.#schedule(Math.max(this.#leftMs / 2, SHORTEST_DELAY_MS));
     try {
       const lock = await this.#lock.extend(this.#durationMs);
       if (lock && !this.#isStopped) this.#watch(lock);

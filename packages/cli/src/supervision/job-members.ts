@@ -6,9 +6,9 @@ import {
   SHOWS_SESSIONS,
 } from "./process-table.ts";
 
-const SHORTEST_PAUSE_MS = 100;
+const SHORTEST_DELAY_MS = 100;
 /** A step in its own session is found only if it is seen before its parent ends. This limit comes before `CPU_SHARE`. */
-const LONGEST_PAUSE_MS = 2_000;
+const LONGEST_DELAY_MS = 2_000;
 /** How much of a core `follow` may use. The table of a large machine takes long to read. */
 const CPU_SHARE = 0.03;
 
@@ -121,8 +121,8 @@ export class JobMembers {
         this.#reportChange();
       }
       const affordableMs = (user + system) / 1_000 / CPU_SHARE;
-      const pauseMs = Math.min(Math.max(SHORTEST_PAUSE_MS, affordableMs), LONGEST_PAUSE_MS);
-      await sleep(pauseMs, undefined, { ref: false });
+      const delayMs = Math.min(Math.max(SHORTEST_DELAY_MS, affordableMs), LONGEST_DELAY_MS);
+      await sleep(delayMs, undefined, { ref: false });
     }
   }
 

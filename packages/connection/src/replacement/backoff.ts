@@ -1,6 +1,6 @@
 import type { Clock } from "@redlatch/core";
 
-/** The pauses between repeated attempts. */
+/** The delays between repeated attempts. */
 export class Backoff {
   readonly #clock: Clock;
   readonly #firstMs: number;
@@ -8,18 +8,18 @@ export class Backoff {
   #delayMs = 0;
   #lastMs = -Infinity;
 
-  /** The pause doubles from `firstMs` to `maxMs`, and starts anew after a quiet time. */
+  /** The delay doubles from `firstMs` to `maxMs`, and starts anew after a quiet time. */
   constructor(clock: Clock, firstMs: number, maxMs: number = firstMs) {
     this.#clock = clock;
     this.#firstMs = firstMs;
     this.#maxMs = maxMs;
   }
 
-  get isPausing(): boolean {
+  get isDelaying(): boolean {
     return this.#clock.monotonicMs() - this.#lastMs < this.#delayMs;
   }
 
-  startPause(): void {
+  startDelay(): void {
     const nowMs = this.#clock.monotonicMs();
     const wasQuiet = nowMs - this.#lastMs > 2 * this.#maxMs;
     this.#delayMs = wasQuiet ? this.#firstMs : Math.min(2 * this.#delayMs, this.#maxMs);

@@ -164,8 +164,8 @@ export class LockConnection {
 
   /** Gives up a connection whose server has become a replica, as after the failover of a managed service. */
   leaveReplica(connection: OwnConnection): void {
-    if (!connection.isReady || this.#replicaBackoff.isPausing) return;
-    this.#replicaBackoff.startPause();
+    if (!connection.isReady || this.#replicaBackoff.isDelaying) return;
+    this.#replicaBackoff.startDelay();
     connection.drain();
   }
 
@@ -175,8 +175,8 @@ export class LockConnection {
    */
   searchBetterServer(connection: OwnConnection, key: string): void {
     if (this.#client.isInCluster || !connection.isReady) return;
-    if (!this.#mayConnect() || this.#searchBackoff.isPausing) return;
-    this.#searchBackoff.startPause();
+    if (!this.#mayConnect() || this.#searchBackoff.isDelaying) return;
+    this.#searchBackoff.startDelay();
     const trial = tryWrite(key, this.#client.keyPrefix);
     this.#search = Promise.race([this.#candidates.start(trial), sleep(this.#clock, GRACE_MS)]);
     this.#search.then(() => {

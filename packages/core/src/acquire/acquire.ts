@@ -30,7 +30,7 @@ export function acquire(
   return runCall(startCall(engine, primitive, settings, policy));
 }
 
-/** Waits for the call's turn in this process, attempts, and pauses, until it has a lease or its time has passed. */
+/** Waits for the call's turn in this process, and makes attempts until it has a lease or its time has passed. */
 export async function runCall(call: Call): Promise<LeaseState | undefined> {
   const { engine, policy, turn, wait } = call;
   try {
@@ -60,8 +60,8 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
         return reportLease(call, result, call.failedAttempts + 1);
       }
       // Throws when the call is over.
-      const needsPause = call.noteFailure(result);
-      if (needsPause) await call.pause(result);
+      const needsDelay = call.noteFailure(result);
+      if (needsDelay) await call.waitToRetry(result);
     }
   } catch (thrown) {
     turn.giveUp();

@@ -17,7 +17,7 @@ export class BackoffCall extends Call {
     super.end();
   }
 
-  override async pause(failure: FailedAttempt): Promise<void> {
+  override async waitToRetry(failure: FailedAttempt): Promise<void> {
     const { primitive, settings, turn } = this;
     const delayMs = this.#timer.chooseDelayMs(failure);
     // If nobody can get the lock, a release would not help, and other tasks need not try.

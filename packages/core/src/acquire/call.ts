@@ -17,7 +17,7 @@ import type { LookupPolicy } from "./wait-policy.ts";
 
 /**
  * One call that acquires a lock: what its next attempt asks for, when that is sent, and when the call is over. The three
- * kinds differ in how they pause. `LineCall` stands in the line on the nodes, `BackoffCall` waits longer each time, and
+ * kinds differ in their delays. `LineCall` stands in the line on the nodes, `BackoffCall` waits longer each time, and
  * `TryCall` only settles a split vote.
  */
 export abstract class Call {
@@ -106,7 +106,7 @@ export abstract class Call {
     this.engine.outageTimes.noteAnswer(this.primitive.resources);
   }
 
-  /** Learns from a failed attempt. Returns whether to pause before the next one, or throws if the call is over. */
+  /** Learns from a failed attempt. Returns whether the next one needs a delay, or throws if the call is over. */
   noteFailure(failure: FailedAttempt): boolean {
     const { primitive, settings, policy, turn, wait } = this;
     this.previous = failure;
@@ -131,10 +131,10 @@ export abstract class Call {
   }
 
   /** Waits until another attempt makes sense, or throws the refusal if there is to be none. */
-  abstract pause(failure: FailedAttempt): Promise<void>;
+  abstract waitToRetry(failure: FailedAttempt): Promise<void>;
 
-  /** Ends a pause in the line at once. */
-  endPause(): void {}
+  /** Ends a delay in the line at once. */
+  endDelay(): void {}
 
   /** The error that the caller gets in place of the one that has ended the waiting. */
   explain(error: unknown): unknown {
@@ -202,7 +202,7 @@ export abstract class Call {
     return this.#disconnects <= retriesAfterDisconnect && this.wait.leftMs() > 0;
   }
 
-  /** How long an outage can delay the next result: by a pause, and a timeout each to connect and to answer. */
+  /** How late the next result can come in an outage: after a delay, and a timeout each to connect and to answer. */
   #nextResultMs(): number {
     const { engine, settings, wait } = this;
     const timeoutMs = roundTimeoutMs(engine.nodeGroup.nodes, settings);

@@ -3,7 +3,7 @@ import {
   FREE_MS,
   LATER_SUBSCRIBER_VISIT_MS,
   LONGEST_VISIT_MS,
-  SHORT_PAUSE_MS,
+  SHORT_DELAY_MS,
   SUBSCRIBER_VISIT_MS,
   USUAL_RETRY_DELAY_MS,
 } from "../line/constants.ts";
@@ -49,7 +49,7 @@ export class LineCall extends Call {
     return hasLine && respectsLine ? this.#place.take.bind(this.#place) : undefined;
   }
 
-  override endPause(): void {
+  override endDelay(): void {
     this.#timer.interrupt();
   }
 
@@ -58,7 +58,7 @@ export class LineCall extends Call {
     super.end();
   }
 
-  override async pause(failure: FailedAttempt): Promise<void> {
+  override async waitToRetry(failure: FailedAttempt): Promise<void> {
     const statuses = failure.isAnswered ? readLineStatuses(failure.votes) : [];
     const retriesImmediately = statuses.length > 0 && this.#updatePlace(failure, statuses);
     const delayMs = retriesImmediately ? 0 : this.#chooseDelayMs(failure, statuses);
@@ -101,7 +101,7 @@ export class LineCall extends Call {
     let visitMs = Math.min(...statuses.map((status) => status.delayMs));
     if (countAhead(statuses) === 0) {
       // The nodes slow a waiter down during a long hold. But they do not notice when the lock passes between clients that
-      // ignore the line, so the first waiter pauses no longer than it has seen the same holder.
+      // ignore the line, so the first waiter sleeps no longer than it has seen the same holder.
       const sameHolderMs = wait.waitedMs() - this.#rivalSinceMs;
       visitMs = Math.min(visitMs, Math.max(FREE_MS, sameHolderMs));
     }
@@ -127,7 +127,7 @@ export class LineCall extends Call {
     if (!isNext) return place.channels;
     const lockChannel = primitive.channels[place.resource ?? 0] as string;
     const reliesOnWakeUp =
-      this.#timer.isSubscribed && this.#expectsWakeUp && delayMs <= SHORT_PAUSE_MS;
+      this.#timer.isSubscribed && this.#expectsWakeUp && delayMs <= SHORT_DELAY_MS;
     if (reliesOnWakeUp && !engine.subscriptions.isConfirmed(lockChannel)) return place.channels;
     return [...place.channels, lockChannel];
   }

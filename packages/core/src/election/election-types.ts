@@ -86,7 +86,7 @@ export interface CandidateOptions {
   readonly healthCheck?: (() => boolean | PromiseLike<boolean>) | undefined;
   /**
    * The leader stops renewing if `leadership.progress()` has not been called for this many milliseconds. Above 0, or
-   * Infinity. Pauses count, too, so allow for your longest step plus the pause before it.
+   * Infinity. Delays count, too, so allow for your longest step plus the delay before it.
    *
    * @defaultValue Infinity
    */

@@ -95,8 +95,8 @@ export async function repairAbsentNodes(
           missing--;
           if (missing <= 0) endSleep();
         } else if (outcome === "denied" && !isOver) {
-          const pauseMs = 1 + limitMs * REPAIR_AGAIN_AT * settings.random.uniform();
-          background.schedule(pauseMs, () => repairUntilGranted(index));
+          const delayMs = 1 + limitMs * REPAIR_AGAIN_AT * settings.random.uniform();
+          background.schedule(delayMs, () => repairUntilGranted(index));
         }
       });
     };

@@ -30,7 +30,7 @@ export function acquirePermits(
   return runCall(call) as Promise<LeaseState>;
 }
 
-/** The turn of a call of a semaphore, whose limit may change while the call waits, attempts or pauses. */
+/** The turn of a call of a semaphore, whose limit may change while the call waits or attempts. */
 class PermitTurn extends Turn {
   readonly call: Call;
   readonly #limit: Limit;
@@ -95,7 +95,7 @@ class PermitTurn extends Turn {
 
   override noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
     if (this.#isOutdated) {
-      // The votes say nothing about the new limit, so the call asks for its turn again instead of pausing.
+      // The votes say nothing about the new limit, so the call asks for its turn again without a delay.
       super.noteFailure(createRefusal, false);
       return false;
     }
@@ -105,13 +105,13 @@ class PermitTurn extends Turn {
     return super.noteFailure(createRefusal, appliesToAll);
   }
 
-  /** Leaves the line and ends the pause before the limit changes. An attempt that has been sent goes on. */
+  /** Leaves the line and ends the delay before the limit changes. An attempt that has been sent goes on. */
   readonly #interrupt = (): void => {
     if (this.hasLease) return;
     this.detach();
     if (this.#place?.hasWaited) this.#ticket = this.#place.ticketNumber;
     this.#place?.leave();
-    this.call.endPause();
+    this.call.endDelay();
   };
 
   get #resourceQueue(): ResourceQueue | undefined {

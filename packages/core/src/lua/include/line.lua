@@ -9,11 +9,11 @@
 
 -- == Times ============================================================================================================
 
--- The longest pause between two visits. Crashed waiters leave a lock idle for this time and their slack.
+-- The longest delay between two visits. Crashed waiters leave a lock idle for this time and their slack.
 --- @export
 local LONGEST_VISIT_MS = 1500
 
--- A line expires this long after its last change. It outlives every pause, and remembers its pace between waiters.
+-- A line expires this long after its last change. It outlives every delay, and remembers its pace between waiters.
 --- @export
 local LINE_TTL_MS = 5000
 
@@ -28,18 +28,18 @@ local MOST_WAITERS = 128
 -- its permits, up to this many times. The limit leaves half of the line to the other waiters.
 local MOST_COPIES = 64
 
--- Until a line knows its pace, its first waiter pauses at least this long, or twice as long if it is alone. Each
--- further one pauses a quarter more. Too low a guess costs a few visits, and too high a one leaves the lock idle.
+-- Until a line knows its pace, its first waiter waits at least this long, or twice as long if it is alone. Each
+-- further one waits a quarter more. Too low a guess costs a few visits, and too high a one leaves the lock idle.
 local FIRST_VISIT_MS = 25
 
 -- The slowest pace that a line guesses from the hold during which it has formed. Often that hold is unusually long.
 local FIRST_PACE_MS = 100
 
--- Beyond this pace all waiters take the longest pause anyway. The limit keeps a pace within its field.
+-- Beyond this pace all waiters take the longest delay anyway. The limit keeps a pace within its field.
 local SLOWEST_PACE_MS = 12000
 
 -- The first waiter comes this often during a usual hold, and half as often if it is alone. If it polls, the lock stays
--- idle for half of its pause on average.
+-- idle for half of its delay on average.
 local VISITS_PER_HOLD = 8
 
 -- The others come after this part of their expected wait, so that they are rarely late.

@@ -95,7 +95,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "releasing again after an unknown outcome",
     violates: ["leftover"],
     where: "KeyRelease.#repeatIfNeeded",
-    anchor: "if (!this.#$endPause[index])",
+    anchor: "if (!this.#$delays[index])",
     replacement: "if (false)",
   },
   {

@@ -1,22 +1,22 @@
 import { isLoading, isRefusedByDriver } from "../base/error-kinds.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 
-/** A short pause is this part of the time so far. */
-const SHORT_PAUSE_SHARE = 1 / 8;
+/** A short delay is this part of the time so far. */
+const SHORT_DELAY_SHARE = 1 / 8;
 
-/** A short pause lasts at least this long for each unreleased key, or thousands of them would keep the process busy. */
-const PAUSE_PER_KEY_MS = 0.25;
+/** A short delay lasts at least this long for each unreleased key, or thousands of them would keep the process busy. */
+const DELAY_PER_KEY_MS = 0.25;
 
 /**
- * The pauses between the repeated releases on one node. They begin at one timeout and double, because a failed release
+ * The delays between the repeated releases on one node. They begin at one timeout and double, because a failed release
  * may have cost the server work or a Worker one of its requests, may wait in a client's queue, or may only be slow.
  */
-export class ReleasePauses {
+export class ReleaseDelays {
   readonly #nodeGroup: NodeGroup;
   readonly #timeoutMs: number;
   /** By the monotonic clock. */
   readonly #startMs: number;
-  #nextPauseMs: number;
+  #nextDelayMs: number;
   #endSleep: (() => void) | undefined;
   #cancelEarlyEnd: (() => void) | undefined;
 
@@ -24,38 +24,38 @@ export class ReleasePauses {
     this.#nodeGroup = nodeGroup;
     this.#timeoutMs = timeoutMs;
     this.#startMs = nodeGroup.clock.monotonicMs();
-    this.#nextPauseMs = timeoutMs;
+    this.#nextDelayMs = timeoutMs;
   }
 
-  /** Pauses until the next release is due, or the keys expire after `leftMs`. Once they have, pauses for one timeout. */
+  /** Waits until the next release is due, or the keys expire after `leftMs`. Once they have, waits for one timeout. */
   async wait(leftMs: number): Promise<void> {
-    const pauseMs = leftMs > 0 ? Math.min(this.#nextPauseMs, leftMs) : this.#timeoutMs;
-    this.#nextPauseMs *= 2;
-    await this.#nodeGroup.background.sleep(pauseMs, (end) => {
+    const delayMs = leftMs > 0 ? Math.min(this.#nextDelayMs, leftMs) : this.#timeoutMs;
+    this.#nextDelayMs *= 2;
+    await this.#nodeGroup.background.sleep(delayMs, (end) => {
       this.#endSleep = end;
     });
     this.#cancelEarlyEnd?.();
   }
 
   /**
-   * Shortens the current pause if the latest release has failed as it does during a restart. Such a release is cheap to
+   * Shortens the current delay if the latest release has failed as it does during a restart. Such a release is cheap to
    * repeat, and a server that comes back with its data would otherwise keep the keys for as long again as it was away.
    */
   noteFailure(cause: Error): void {
     if (!isRefusedByDriver(cause) && !isLoading(cause)) return;
     const { clock, background, releasing } = this.#nodeGroup;
     const elapsedMs = clock.monotonicMs() - this.#startMs;
-    const pauseMs = Math.max(
+    const delayMs = Math.max(
       this.#timeoutMs,
-      elapsedMs * SHORT_PAUSE_SHARE,
-      releasing.size * PAUSE_PER_KEY_MS,
+      elapsedMs * SHORT_DELAY_SHARE,
+      releasing.size * DELAY_PER_KEY_MS,
     );
-    this.#nextPauseMs = Math.min(this.#nextPauseMs, 2 * pauseMs);
+    this.#nextDelayMs = Math.min(this.#nextDelayMs, 2 * delayMs);
     this.#cancelEarlyEnd?.();
-    this.#cancelEarlyEnd = background.schedule(pauseMs, () => this.end());
+    this.#cancelEarlyEnd = background.schedule(delayMs, () => this.end());
   }
 
-  /** Ends the current pause. */
+  /** Ends the current delay. */
   end(): void {
     this.#endSleep?.();
   }
