@@ -2,7 +2,7 @@ import { LOCKS_AT_RISK, markOwnError, markPaused } from "@redlatch/core/internal
 import type { Eviction } from "./reading.ts";
 
 /** The error of a node whose server has restarted or failed over. */
-export function quarantineError(leftMs: number, noticedMs: number): Error {
+export function pauseError(leftMs: number, noticedMs: number): Error {
   const why = `quarantined for another ${leftMs} ms: it has restarted or failed over, or has just started, and may have forgotten locks that are still in use. Wait, or turn this pause off with restartGuard: false`;
   return markPaused(new Error(why), leftMs, noticedMs);
 }

@@ -9,7 +9,7 @@ import {
 import type { KnownMaster } from "../driver.ts";
 import { sleep, startBackgroundTimer } from "../runtime/timer.ts";
 import { GRACE_MS, POLL_MS } from "../time-limits.ts";
-import { evictionError, quarantineError } from "./abstention.ts";
+import { evictionError, pauseError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
 import { type Eviction, type Reading, type Run, readServer } from "./reading.ts";
 import { isRefusal } from "./refusal.ts";
@@ -179,7 +179,7 @@ export class CheckedServer implements Contact {
   #findAbstention(check: ServerCheck, eviction: Eviction | undefined): Error | undefined {
     if (eviction && isTooFull(eviction, check)) return evictionError(eviction);
     const leftMs = this.#pauseLeftMs(check, this.#clock.monotonicMs());
-    return leftMs > 0 ? quarantineError(Math.ceil(leftMs), this.#history.noticedMs) : undefined;
+    return leftMs > 0 ? pauseError(Math.ceil(leftMs), this.#history.noticedMs) : undefined;
   }
 
   #pauseLeftMs({ pauseMs, wait }: ServerCheck, nowMs: number): number {

@@ -1,6 +1,6 @@
 import { roundTimeoutMs } from "../base/settings.ts";
 import { Call } from "./call.ts";
-import { type FailedAttempt, isBlockedByQuarantine } from "./failed-attempt.ts";
+import { type FailedAttempt, isBlockedByRestarts } from "./failed-attempt.ts";
 import { RetryTimer } from "./retry-timer.ts";
 
 /** A call that waits outside the line. It waits longer after each failure, and retries early if it hears of a release. */
@@ -21,7 +21,7 @@ export class BackoffCall extends Call {
     const { primitive, settings, turn } = this;
     const delayMs = this.#timer.chooseDelayMs(failure);
     // If nobody can get the lock, a release would not help, and other tasks need not try.
-    const isBlocked = isBlockedByQuarantine(failure);
+    const isBlocked = isBlockedByRestarts(failure);
     this.#timer.listen(settings.wakeUp && !isBlocked ? primitive.channels : []);
     if (!isBlocked) turn.yieldResources();
     await this.#timer.sleep(delayMs);

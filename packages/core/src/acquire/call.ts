@@ -64,8 +64,8 @@ export abstract class Call {
 
   /** For how long the pauses of the nodes rule out a lock, according to the last attempt. Undefined if they do not. */
   get blockingPauseMs(): number | undefined {
-    const { engine, settings, previous } = this;
-    return findBlockingPauseMs(previous?.votes ?? [], engine.nodeGroup.nodes.length, settings);
+    const { engine, previous } = this;
+    return findBlockingPauseMs(previous?.votes ?? [], engine.nodeGroup.nodes.length);
   }
 
   /** Whether the call keeps waiting if an attempt fails. It then has time to save commands when it undoes that. */

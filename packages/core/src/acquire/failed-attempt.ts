@@ -44,8 +44,8 @@ export function findBlockingVote(
   return matching.length > spareNodes ? matching[spareNodes] : undefined;
 }
 
-/** Whether so many nodes are in quarantine that nobody can get the lock. */
-export const isBlockedByQuarantine = (failure: FailedAttempt): boolean =>
+/** Whether so many nodes are in a pause or a quarantine that nobody can get the lock. */
+export const isBlockedByRestarts = (failure: FailedAttempt): boolean =>
   findBlockingVote(failure, (vote) => "quarantinedMs" in vote) !== undefined;
 
 /** Whether the attempt has failed because of the nodes, and not because of a holder or a competitor. */

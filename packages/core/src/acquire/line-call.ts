@@ -13,7 +13,7 @@ import type { Turn } from "../queue/turn.ts";
 import type { WrapCommand } from "../quorum/primitive.ts";
 import { Call } from "./call.ts";
 import type { Engine } from "./engine.ts";
-import { type FailedAttempt, isBlockedByQuarantine } from "./failed-attempt.ts";
+import { type FailedAttempt, isBlockedByRestarts } from "./failed-attempt.ts";
 import { attemptDurationMs, RetryTimer } from "./retry-timer.ts";
 import type { WaitPolicy } from "./wait-policy.ts";
 
@@ -66,7 +66,7 @@ export class LineCall extends Call {
     if (!isNext) this.#expectsWakeUp = true;
 
     // If nobody can get the lock, a release would not help, and other tasks need not try.
-    const isBlocked = isBlockedByQuarantine(failure);
+    const isBlocked = isBlockedByRestarts(failure);
     this.#timer.listen(isBlocked ? [] : this.#chooseChannels(isNext, delayMs));
     if (!isBlocked) this.turn.yieldResources();
 

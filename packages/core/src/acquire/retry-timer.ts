@@ -6,7 +6,7 @@ import type { Call } from "./call.ts";
 import {
   type FailedAttempt,
   hasAnyGrant,
-  isBlockedByQuarantine,
+  isBlockedByRestarts,
   isSplitVote,
 } from "./failed-attempt.ts";
 
@@ -153,10 +153,10 @@ export class RetryTimer {
   }
 
   #backOff(failure: FailedAttempt, uniform: number): number {
-    // The quarantine of a restart guard lasts for seconds, so the delay need not grow step by step.
-    if (isBlockedByQuarantine(failure)) this.#failures = FAILURES_UNTIL_LONGEST;
+    // A quarantine lasts for seconds, so the delay need not grow step by step.
+    if (isBlockedByRestarts(failure)) this.#failures = FAILURES_UNTIL_LONGEST;
     const attemptMs = attemptDurationMs(this.#call, failure);
     const delayMs = backoffMs(this.#call.settings, this.#failures++, attemptMs, uniform);
-    return Math.min(delayMs, untilPauseEndsMs(failure.votes, this.#call.settings));
+    return Math.min(delayMs, untilPauseEndsMs(failure.votes));
   }
 }

@@ -1,30 +1,29 @@
+import { isPaused } from "../base/error-kinds.ts";
 import type { ServerCheck } from "../base/redis-node.ts";
 import { reactsToRestarts, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
-import type { FailedVote, Vote } from "../base/vote.ts";
+import type { Vote } from "../base/vote.ts";
 import { LOCKS_AT_RISK, RESULTS_AT_RISK } from "../lua/scripts.generated.ts";
 
 /** What a lock is for. The lock of `once` protects work whose `result` is stored, or only the storing of a `record`. */
 export type Purpose = "work" | "result" | "record";
 
 /** For how long a node abstains after a restart or failover, so that the locks that it has forgotten can expire. */
-const chooseQuarantineMs = ({ ttlMs, maxPauseMs }: Settings): number => Math.min(ttlMs, maxPauseMs);
+const choosePauseMs = ({ ttlMs, maxPauseMs }: Settings): number => Math.min(ttlMs, maxPauseMs);
 
-/** What is left of the nodes' pauses. The quarantine of a restart guard does not count: `trustNodes` can end it early. */
-const listPausesMs = (votes: readonly Vote[], { restartGuard }: Settings): number[] =>
-  restartGuard ? [] : votes.flatMap((vote) => (vote as FailedVote).quarantinedMs ?? []);
+/** What is left of the nodes' pauses. A quarantine does not count, because `trustNodes` can end it early. */
+const listPausesMs = (votes: readonly Vote[]): number[] =>
+  votes.flatMap((vote) =>
+    vote.outcome === "failed" && isPaused(vote.cause) ? (vote.quarantinedMs ?? []) : [],
+  );
 
 /** How long it takes until the first pause after a restart or failover ends. Infinity if no node has one. */
-export const untilPauseEndsMs = (votes: readonly Vote[], settings: Settings): number =>
-  Math.min(...listPausesMs(votes, settings));
+export const untilPauseEndsMs = (votes: readonly Vote[]): number =>
+  Math.min(...listPausesMs(votes));
 
 /** For how long the pauses alone rule out a majority. Undefined if the other nodes could make one. */
-export function findBlockingPauseMs(
-  votes: readonly Vote[],
-  nodes: number,
-  settings: Settings,
-): number | undefined {
-  const longestFirst = listPausesMs(votes, settings).sort((first, second) => second - first);
+export function findBlockingPauseMs(votes: readonly Vote[], nodes: number): number | undefined {
+  const longestFirst = listPausesMs(votes).sort((first, second) => second - first);
   return longestFirst[nodes - quorumSize(nodes)];
 }
 
@@ -36,7 +35,7 @@ class NewLockCheck implements ServerCheck {
 
   constructor(settings: Settings, purpose: Purpose, wait: ServerCheck["wait"]) {
     const risk = purpose === "result" ? RESULTS_AT_RISK : LOCKS_AT_RISK;
-    this.pauseMs = chooseQuarantineMs(settings);
+    this.pauseMs = choosePauseMs(settings);
     this.refusedRisk = settings.allowEviction ? undefined : risk;
     this.wait = wait;
   }
@@ -62,6 +61,6 @@ export const reportPause = (
   settings: Settings,
   report: (abstention: Error) => void,
 ): ServerCheck => ({
-  pauseMs: chooseQuarantineMs(settings),
+  pauseMs: choosePauseMs(settings),
   report,
 });
