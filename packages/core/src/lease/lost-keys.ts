@@ -18,6 +18,18 @@ const LONGEST_RETRY_MS = 1_000;
 /** After this many rounds without a result, the nodes are assumed to be down. */
 const RETRIES_UNTIL_OUTAGE = 3;
 
+/**
+ * | phase     | meaning                                            | its rounds                            |
+ * | --------- | -------------------------------------------------- | ------------------------------------- |
+ * | examining | nobody knows yet why the keys are lost             | ask whether the servers were replaced |
+ * | outage    | the same, and the nodes seem to be down            | take turns with those of other leases |
+ * | returning | they went with a server, and a majority lacks them | set them on each server that is new   |
+ * | back      | they went with a server, and a majority has them   | only renew them, unless a node denies |
+ *
+ * The keys move both ways between the first two phases, and between the last two.
+ */
+type Phase = "examining" | "outage" | "returning" | "back";
+
 /** What the lost keys of one Redlock share. */
 interface LostKeysHost {
   readonly timer: SharedTimer;
@@ -69,12 +81,13 @@ export class LostKeys {
   readonly #host: LostKeysHost;
   /** How long the keys may live. It moves only after they have come back. */
   #until: Instant;
-  #wentWithServer = false;
+  #phase: Phase = "examining";
   /** The round in flight, with the decision that follows it. */
   #asking: Promise<void> | undefined;
   #firstPlace: FirstPlace | undefined;
   /** Whether a server was replaced during the current round. */
   #isRoundOutdated = false;
+  /** How many rounds in a row have not found the keys on a majority. */
   #retries = 0;
   #cancelTimer: (() => void) | undefined;
 
@@ -88,12 +101,13 @@ export class LostKeys {
 
   /** Whether a server that had the keys was replaced, so that they are set again where they are free. */
   get wentWithServer(): boolean {
-    return this.#wentWithServer;
+    return this.#phase === "returning" || this.#phase === "back";
   }
 
   /** Asks the nodes for the keys, and their adapters whether the servers were replaced. */
   examine(): void {
     this.#retries = 0;
+    if (this.#phase === "outage") this.#phase = "examining";
     if (this.#asking) this.#isRoundOutdated = true;
     else this.#ask({ readsServers: true });
   }
@@ -121,14 +135,13 @@ export class LostKeys {
     if (this.#isOver) return;
     this.#cancelTimer?.();
     this.#renew();
-    const isInOutage = !this.#wentWithServer && this.#retries > RETRIES_UNTIL_OUTAGE;
     if (this.#leftMs() < 1 && !this.#lease.wouldRenew()) this.giveUp();
-    else if (isInOutage && !this.#host.mayProbe()) this.#retry();
+    else if (this.#phase === "outage" && !this.#host.mayProbe()) this.#retry();
     else this.#asking = this.#askNodes({ readsServers });
   }
 
   async #askNodes({ readsServers }: { readsServers: boolean }): Promise<void> {
-    const isRenewal = this.#wentWithServer;
+    const isRenewal = this.wentWithServer;
     this.#isRoundOutdated = false;
     const answers = await this.#runRound({ readsServers });
     this.#asking = undefined;
@@ -144,7 +157,7 @@ export class LostKeys {
     const replaced = new Set<number>();
     const onReplaced = (index: number): void => {
       replaced.add(index);
-      this.#wentWithServer = true;
+      if (!this.wentWithServer) this.#phase = "returning";
     };
     // An extension by 1 ms only asks.
     const ttlMs = Math.max(1, this.#leftMs());
@@ -168,15 +181,18 @@ export class LostKeys {
     const { tally } = round;
     const hasMajority = majorityAnswer(tally) === "yes";
     const wereDeleted = deletions > tally.nodes - quorumSize(tally.nodes);
-    if (wereDeleted || (hasMajority && !this.#wentWithServer)) {
+    if (wereDeleted || (hasMajority && !this.wentWithServer)) {
       this.giveUp();
       return;
     }
     if (hasMajority || putBackOn.size > 0) this.#putBackWhereFree(answers);
 
-    if (hasMajority) this.#retries = 0;
+    if (hasMajority) {
+      this.#phase = "back";
+      this.#retries = 0;
+    }
     // A key that has survived the restart may have almost no TTL left, so it is renewed immediately.
-    if (this.#wentWithServer && !isRenewal && tally.granted > 0) this.#askAfter(0);
+    if (this.wentWithServer && !isRenewal && tally.granted > 0) this.#askAfter(0);
     else if (hasMajority) this.#askAfter(this.#untilRenewalMs());
     else this.#retry(untilRivalExpiresMs(round.votes));
   }
@@ -200,14 +216,14 @@ export class LostKeys {
 
   /** Gives keys that have come back the time that an extension would give their lease now. */
   #renew(): void {
-    if (!this.#wentWithServer || !this.#lease.wouldRenew()) return;
+    if (!this.wentWithServer || !this.#lease.wouldRenew()) return;
     const now = this.#now();
     this.#until = laterDeadline(this.#until, laterBy(now, this.#lease.ttlMs), now);
     this.#lease.onRenewal();
   }
 
   #askAfter(delayMs: number): void {
-    const readsServers = !this.#wentWithServer || this.#retries > 0;
+    const readsServers = this.#phase !== "back";
     this.#cancelTimer = this.#host.timer.after(delayMs, () => this.#ask({ readsServers }));
   }
 
@@ -217,6 +233,8 @@ export class LostKeys {
 
   #retry(withinMs = Infinity): void {
     const delayMs = Math.min(retryDelayMs(this.#lease.ttlMs, this.#retries++), withinMs);
+    if (this.wentWithServer) this.#phase = "returning";
+    else if (this.#retries > RETRIES_UNTIL_OUTAGE) this.#phase = "outage";
     this.#askAfter(this.#lease.wouldRenew() ? delayMs : Math.min(delayMs, this.#leftMs()));
   }
 
