@@ -307,6 +307,10 @@ describe.concurrent("eviction", () => {
     await fillMemory(servers[0]!, "volatile-ttl");
     const monitor = await startMonitor(context, servers[0]!);
     const nodes = servers.map((server) => createNode(context, server));
+    // A node that gets its command only after a majority has granted the lock takes the key, as it would take a repair.
+    // So the full server must have a connection and its scripts beforehand.
+    const warmUp = lockOver(context, [nodes[0]!], { keyPrefix: "warm-up:" });
+    context.expect([await ask(warmUp, "a"), await askOnce(warmUp, "a")]).toEqual(["full", "full"]);
     const redlock = lockOver(context, nodes);
     const failures: string[] = [];
     redlock.on("nodeFailed", ({ node, cause }) => failures.push(`${node} ${cause.message}`));
