@@ -58,6 +58,35 @@ it("a holder causes no command and no timer while its server stays up", async ()
   expect([server.names, vi.getTimerCount()]).toEqual([["EVAL", "EVALSHA"], 0]);
 });
 
+it.for([
+  { fate: "is never answered", end: never },
+  { fate: "fails", end: () => new Error("read ECONNRESET") },
+  { fate: "reaches the new run", end: (server: FakeServer) => server.send(["EVAL"]) },
+])(
+  "a client that reconnects by itself finds a restart if a grant has overtaken a reading that $fate",
+  async ({ end }) => {
+    const server = startRun("old");
+    const { supervisor, lock } = await connectTo(server, { hasSeveralMasters: true });
+    await lock();
+    // An unknown script is a sign of a reconnection, so the next lock is sent beside a new reading.
+    const { replies } = server;
+    server.replies = { EVALSHA: new Error("NOSCRIPT No matching script") };
+    await lock();
+    const restart = Promise.withResolvers<void>();
+    server.replies = { ...replies, EVAL: () => restart.promise.then(() => end(server)) };
+    await pass(10);
+    expect(await lock()).toBe(0);
+    await pass(10);
+    const wasReplaced = noteGrant(supervisor);
+
+    await pass(10);
+    server.replies = startRun("new").replies;
+    restart.resolve();
+    await pass(3_000);
+    expect(await wasReplaced()).toBe(true);
+  },
+);
+
 it("a server that is down is tried every 100 ms, and the holder hears of the new run", async () => {
   const { client, lose, listStartsMs, listener } = await hold();
   client.server = refusing();

@@ -61,6 +61,10 @@ export class CheckedServer implements Contact {
     return Math.min(this.#doubtedMs, this.#master.readEndMs());
   }
 
+  get isUnordered(): boolean {
+    return this.#master.isUnordered === true;
+  }
+
   /** Whether the server has answered or refused a reading. */
   get isRead(): boolean {
     return this.#readMs !== undefined;
@@ -133,7 +137,8 @@ export class CheckedServer implements Contact {
     if (!wasReplaced()) {
       // A proxy can hide a restart, so new locks are in doubt, too, until this reading arrives.
       this.#readMs = undefined;
-      reading = this.#read(key);
+      // An earlier reading may have got stuck in that restart.
+      reading = this.#read(key, GRACE_MS);
     }
     try {
       const [reply] = await Promise.all([this.#master.send(command, key), reading]);

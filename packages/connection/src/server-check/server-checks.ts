@@ -139,6 +139,7 @@ export class ServerChecks {
       send: (command, key) => connection.driver.send(command, key),
       readEndMs: () => connection.silentSinceMs,
       isLost: () => !connection.driver.isReady,
+      isUnordered: this.#client.hasSeveralMasters,
     });
   }
 

@@ -8,6 +8,8 @@ export interface Contact {
   readonly answeredMs: number;
   /** Infinity while it works. */
   readonly endedMs: number;
+  /** Whether it may have led to another run before its first reading was answered. */
+  readonly isUnordered: boolean;
 }
 
 /** A proxy without a server accepts connections, too, but soon closes them. */
@@ -206,7 +208,10 @@ export class ServerHistory {
     if (!hasKeptLocks && restartMs <= this.answeredMs) this.#noteFailover(this);
     // If a proxy has hidden a failover, any earlier grant may have come from the old master. So a holder puts this loss
     // down to the failover, even if its key was deleted afterwards.
-    this.#replacedMs = isSameConnection ? this.#clock.monotonicMs() : contact.openedMs;
+    if (isSameConnection) this.#replacedMs = this.#clock.monotonicMs();
+    // A grant of the old run may have overtaken a reading that the restart has then cut off.
+    else if (contact.isUnordered) this.#replacedMs = Math.max(contact.openedMs, run.latestStartMs);
+    else this.#replacedMs = contact.openedMs;
   }
 
   /** Notes when a run was ready, which was read at `readMs`. Its holders get their time from then on. */
