@@ -389,8 +389,8 @@ importers:
         specifier: ^6.4.0
         version: 6.4.0(@opentelemetry/api@1.10.0)
       redis-semaphore:
-        specifier: 5.8.0
-        version: 5.8.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2)
+        specifier: 6.0.0
+        version: 6.0.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2)
       redlock:
         specifier: 5.0.0-beta.2
         version: 5.0.0-beta.2
@@ -632,16 +632,22 @@ importers:
         version: 14.3.0(size-limit@14.3.0)
       '@types/ioredis-mock':
         specifier: ^8.2.9
-        version: 8.2.9(ioredis@5.11.1(supports-color@10.2.2))
+        version: 8.2.9(ioredis@6.2.0(supports-color@10.2.2))
       ioredis:
-        specifier: ^5.6.0
-        version: 5.11.1(supports-color@10.2.2)
+        specifier: ^6.2.0
+        version: 6.2.0(supports-color@10.2.2)
       ioredis-mock:
         specifier: ^9.0.0
-        version: 9.0.0(@types/ioredis-mock@8.2.9(ioredis@5.11.1(supports-color@10.2.2)))(ioredis@5.11.1(supports-color@10.2.2))
+        version: 9.0.0(@types/ioredis-mock@8.2.9(ioredis@6.2.0(supports-color@10.2.2)))(ioredis@6.2.0(supports-color@10.2.2))
+      ioredis5:
+        specifier: npm:ioredis@^5.6.0
+        version: ioredis@5.11.1(supports-color@10.2.2)
       original:
+        specifier: npm:redis-semaphore@6.0.0
+        version: redis-semaphore@6.0.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2)
+      original5:
         specifier: npm:redis-semaphore@5.8.0
-        version: redis-semaphore@5.8.0(ioredis@5.11.1(supports-color@10.2.2))(supports-color@10.2.2)
+        version: redis-semaphore@5.8.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2)
 
   packages/redlock:
     devDependencies:
@@ -4984,6 +4990,15 @@ packages:
       ioredis:
         optional: true
 
+  redis-semaphore@6.0.0:
+    resolution: {integrity: sha512-Ko1uzsjGWKkj8tlIGAGeJ5+DcOsTNh2PfXJj11PsB13Hb+5P9r3I3YAfC8qQMHJK4Z4b9AopXV6utKo5z/uzQw==}
+    engines: {node: '>=22.12.0'}
+    peerDependencies:
+      ioredis: ^4.1.0 || ^5 || ^6
+    peerDependenciesMeta:
+      ioredis:
+        optional: true
+
   redis@3.1.2:
     resolution: {integrity: sha512-grn5KoZLr/qrRQVwoSkmzdbw6pwF+/rwODtrOr6vuBRiR/f3rjSTGupbF90Zpqm2oenix8Do6RV7pYEkGwlKkw==}
     engines: {node: '>=10'}
@@ -7440,10 +7455,6 @@ snapshots:
 
   '@types/http-errors@2.0.5': {}
 
-  '@types/ioredis-mock@8.2.9(ioredis@5.11.1(supports-color@10.2.2))':
-    dependencies:
-      ioredis: 5.11.1(supports-color@10.2.2)
-
   '@types/ioredis-mock@8.2.9(ioredis@6.2.0(supports-color@10.2.2))':
     dependencies:
       ioredis: 6.2.0(supports-color@10.2.2)
@@ -8627,16 +8638,6 @@ snapshots:
 
   inherits@2.0.4: {}
 
-  ioredis-mock@9.0.0(@types/ioredis-mock@8.2.9(ioredis@5.11.1(supports-color@10.2.2)))(ioredis@5.11.1(supports-color@10.2.2)):
-    dependencies:
-      '@ioredis/as-callback': 3.0.0
-      '@ioredis/commands': 2.4.0
-      '@types/ioredis-mock': 8.2.9(ioredis@5.11.1(supports-color@10.2.2))
-      fengari: 0.1.5
-      fengari-interop: 0.1.4(fengari@0.1.5)
-      ioredis: 5.11.1(supports-color@10.2.2)
-      semver: 7.8.6
-
   ioredis-mock@9.0.0(@types/ioredis-mock@8.2.9(ioredis@6.2.0(supports-color@10.2.2)))(ioredis@6.2.0(supports-color@10.2.2)):
     dependencies:
       '@ioredis/as-callback': 3.0.0
@@ -9323,15 +9324,15 @@ snapshots:
     dependencies:
       redis-errors: 1.2.0
 
-  redis-semaphore@5.8.0(ioredis@5.11.1(supports-color@10.2.2))(supports-color@10.2.2):
+  redis-semaphore@5.8.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2):
     dependencies:
       debug: 4.4.3(supports-color@10.2.2)
     optionalDependencies:
-      ioredis: 5.11.1(supports-color@10.2.2)
+      ioredis: 6.2.0(supports-color@10.2.2)
     transitivePeerDependencies:
       - supports-color
 
-  redis-semaphore@5.8.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2):
+  redis-semaphore@6.0.0(ioredis@6.2.0(supports-color@10.2.2))(supports-color@10.2.2):
     dependencies:
       debug: 4.4.3(supports-color@10.2.2)
     optionalDependencies:

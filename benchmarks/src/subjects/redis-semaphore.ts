@@ -3,7 +3,7 @@ import type { Locker, Subject, Terms } from "../subject.ts";
 import { connectIoredis } from "./connections.ts";
 
 export const redisSemaphore: Subject = {
-  name: "redis-semaphore 5.8.0",
+  name: "redis-semaphore 6.0.0",
   driver: "ioredis",
   kind: "peer",
   maxNodes: Infinity,

@@ -1,4 +1,5 @@
 import * as original from "original";
+import * as original5 from "original5";
 import * as ours from "../src/index.ts";
 
 /** What a program imports from redis-semaphore. program.ts compares the types. */
@@ -39,6 +40,7 @@ function remember(library: Library): Library {
 }
 
 export const redisSemaphore: Library = remember(original);
+export const redisSemaphore5: Library = remember(original5 as unknown as Library);
 export const redlatch: Library = remember(ours as unknown as Library);
 
 /** The original package, and this one. */

@@ -2,7 +2,13 @@ import { defineNode, Redlock } from "@redlatch/core";
 import type { Redis } from "ioredis";
 import type { LockOptions } from "original";
 import { describe, expect, it } from "vitest";
-import { type AnyLock, type Library, redisSemaphore, redlatch } from "./libraries.ts";
+import {
+  type AnyLock,
+  type Library,
+  redisSemaphore,
+  redisSemaphore5,
+  redlatch,
+} from "./libraries.ts";
 import { useServers } from "./servers.ts";
 
 // Some instances of a program still run redis-semaphore, and others this package.
@@ -40,8 +46,10 @@ const kinds: readonly Kind[] = [
 
 describe.each(kinds)("$kind", ({ create }) => {
   describe.each([
-    { name: "an old process and a new one", before: redisSemaphore, after: redlatch },
-    { name: "a new process and an old one", before: redlatch, after: redisSemaphore },
+    { name: "redis-semaphore 6 and the replacement", before: redisSemaphore, after: redlatch },
+    { name: "the replacement and redis-semaphore 6", before: redlatch, after: redisSemaphore },
+    { name: "redis-semaphore 5 and the replacement", before: redisSemaphore5, after: redlatch },
+    { name: "the replacement and redis-semaphore 5", before: redlatch, after: redisSemaphore5 },
   ])("$name", ({ before, after }) => {
     it("exclude each other", async () => {
       const holder = create(before);
@@ -70,23 +78,27 @@ describe.each(kinds)("$kind", ({ create }) => {
   });
 });
 
-it("new code that uses the API of Redlatch excludes mutexes, and they exclude it", async () => {
+it.each([
+  ["the replacement", redlatch],
+  ["redis-semaphore 5", redisSemaphore5],
+  ["redis-semaphore 6", redisSemaphore],
+])("the API of Redlatch excludes the mutexes of %s, and they exclude it", async (_, { Mutex }) => {
   const node = defineNode("redis", (command) => first().call(...command));
   const redlock = new Redlock([node], {
     keyPrefix: "mutex:",
     nodeTimeoutMs: 5_000,
   });
-  const mutex = await acquired(new redlatch.Mutex(first(), "a"));
+  const mutex = await acquired(new Mutex(first(), "a"));
   expect(await redlock.tryAcquire("a")).toBeNull();
   await mutex.release();
   const lease = await redlock.acquire("a");
-  expect(await new redlatch.Mutex(first(), "a", HASTY).tryAcquire()).toBe(false);
+  expect(await new Mutex(first(), "a", HASTY).tryAcquire()).toBe(false);
   expect(await lease.release()).toBe("released");
   await acquired(mutex);
 });
 
 it("old and new holders of a semaphore stay within its limit together", async () => {
-  const libraries = [redisSemaphore, redlatch, redisSemaphore, redlatch, redisSemaphore, redlatch];
+  const libraries = [redisSemaphore, redlatch, redisSemaphore5, redlatch, redisSemaphore, redlatch];
   const results: boolean[] = [];
   for (const { Semaphore } of libraries)
     results.push(await new Semaphore(first(), "a", 4, HASTY).tryAcquire());

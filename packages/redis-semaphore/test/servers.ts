@@ -3,12 +3,14 @@ import { Redis, type RedisOptions } from "ioredis";
 import { afterAll, afterEach, beforeAll, beforeEach } from "vitest";
 import { releaseAll } from "./libraries.ts";
 
+type Options = Omit<RedisOptions, "replyMapping">;
+
 /** Three servers for a test file, emptied before each test, and clients that are closed after it. */
 export function useServers(): {
   readonly pool: ServerPool;
   /** The clients of this test, one for each server. */
   clients: Redis[];
-  connect(server?: number, options?: RedisOptions): Redis;
+  connect(server?: number, options?: Options): Redis;
 } {
   const setup = { clients: [] as Redis[], connect } as {
     pool: ServerPool;
@@ -16,7 +18,7 @@ export function useServers(): {
     connect: typeof connect;
   };
   const open = new Set<Redis>();
-  function connect(server = 0, options: RedisOptions = {}): Redis {
+  function connect(server = 0, options: Options = {}): Redis {
     const client = new Redis(setup.pool.servers[server]?.url ?? "", options);
     // Tests stop servers on purpose.
     client.on("error", () => {});
