@@ -26,9 +26,9 @@ const KINDS: Record<string, (core: Core, redlock: current.Redlock, work: Work) =
   "a semaphore": (core, redlock, work) => new core.Semaphore(redlock, "api", 1).using(work),
 };
 
-// The release added-semaphores has no line, added-once has other names for some lines, and added-ticket-gap changed the
-// numbers of tickets.
-const LINE_RELEASES = withNewest("added-semaphores", "added-once", "added-ticket-gap");
+// The release added-semaphores has no line, added-once has other names for some lines, and moved-tombstones leaves no
+// gap between its tickets.
+const LINE_RELEASES = withNewest("added-semaphores", "added-once", "moved-tombstones");
 
 describe.each(LINE_RELEASES)("beside %s", (release) => {
   it.each(Object.entries(KINDS))(
@@ -59,7 +59,7 @@ describe.each(LINE_RELEASES)("beside %s", (release) => {
   );
 });
 
-describe.each(withNewest("renamed-lines", "added-ticket-gap"))("beside %s", (release) => {
+describe.each(withNewest("moved-tombstones"))("beside %s", (release) => {
   // Versions that name a line differently stand in two lines, and the pollers of one of them starve.
   it.each(["", "app:", "{app}:"])(
     "lines and channels keep their names with the client's prefix %j",
@@ -112,7 +112,7 @@ describe.each(withNewest("renamed-lines", "added-ticket-gap"))("beside %s", (rel
   );
 });
 
-it.each(bothOrders(withNewest("added-weights")))(
+it.each(bothOrders(withNewest("moved-tombstones")))(
   "a heavy waiter of %s is not overtaken by a light one of %s, although permits are free",
   async (first, second) => {
     const [heavy, light] = [await load(first), await load(second)];

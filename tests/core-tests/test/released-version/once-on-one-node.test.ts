@@ -24,12 +24,11 @@ async function start(deployment: Deployment, version: Version) {
   };
 }
 
-// If the release added-weights fills the key, it leaves no tombstone for a current runner.
+// If the release added-once fills the key, it leaves no tombstone for a current runner.
+// A runner of that release can store late work after a current `forget`, as the upgrade steps of 0.2.0 say.
 it.each<[Version, Version, Version]>([
-  ["current", "added-weights", "current"],
-  ["added-weights", "current", "current"],
-  ["added-weights", "current", "added-weights"],
-  ["current", "current", "renamed-lines"],
+  ["current", "added-once", "current"],
+  ["current", "current", "added-once"],
   // The filler moves the tombstone, and the runner finds it under its new key.
   ...bothOrders(withNewest("moved-tombstones")).map(
     ([runs, fills]): [Version, Version, Version] => [runs, fills, fills],

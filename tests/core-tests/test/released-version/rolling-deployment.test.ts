@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { NO_POLLING, TTL_MS, useDeployment } from "./deployment.ts";
 import type { ElectionKind } from "./programs/participant.ts";
-import { bothOrders, DATA_RELEASES, withNewest } from "./releases.ts";
+import { bothOrders, RELEASES, withNewest } from "./releases.ts";
 
 const { start, servers, urls, untilSubscribed } = useDeployment();
 
-describe.each(bothOrders(DATA_RELEASES))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(RELEASES))("first %s, then %s", (first, second) => {
   const startBoth = (options?: object) => [start(first, options), start(second, options)] as const;
 
   it("one process holds a lock at a time, and its release wakes the other", async () => {

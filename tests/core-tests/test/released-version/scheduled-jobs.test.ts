@@ -20,8 +20,7 @@ const { runCleanup } = await runBlock<{
 const runOldRecipe = (redlock: Redlock, job: Job) =>
   redlock.tryUsing("cleanup", { minHoldMs: 30_000, ttlMs: 30_000, outageWaitMs: 8_000 }, job);
 
-// The release added-locks-by-owner does not have `runScheduled`.
-describe.each(withNewest("added-locks-by-owner"))("scheduled jobs beside %s", (release) => {
+describe.each(withNewest("0.8.0"))("scheduled jobs beside %s", (release) => {
   async function deploy() {
     const old: Copy = await import(pathToFileURL(builds.program(release, "copy")).href);
     const deployment = new Deployment(3);
@@ -68,40 +67,37 @@ describe.each(withNewest("added-locks-by-owner"))("scheduled jobs beside %s", (r
   });
 });
 
-describe.each(bothOrders(withNewest("added-scheduled-jobs")))(
-  "runScheduled of %s, then of %s",
-  (...versions) => {
-    async function deploy() {
-      const deployment = new Deployment(3);
-      async function createMachine(version: Version) {
-        const copy: Copy = await import(pathToFileURL(builds.program(version, "copy")).href);
-        const redlock = deployment.redlock({}, undefined, copy.Redlock);
-        return (run: Date | string, job: Job = async () => {}) =>
-          copy.runScheduled(redlock, "cleanup", run, job);
-      }
-      const [first, second] = await Promise.all(versions.map(createMachine));
-      return { deployment, first: first!, second: second! };
+describe.each(bothOrders(withNewest("0.8.0")))("runScheduled of %s, then of %s", (...versions) => {
+  async function deploy() {
+    const deployment = new Deployment(3);
+    async function createMachine(version: Version) {
+      const copy: Copy = await import(pathToFileURL(builds.program(version, "copy")).href);
+      const redlock = deployment.redlock({}, undefined, copy.Redlock);
+      return (run: Date | string, job: Job = async () => {}) =>
+        copy.runScheduled(redlock, "cleanup", run, job);
     }
+    const [first, second] = await Promise.all(versions.map(createMachine));
+    return { deployment, first: first!, second: second! };
+  }
 
-    it.each([
-      ["a Date", DUE],
-      ["a string", "2027-W01"],
-    ])("both versions give %s the same ID", async (_, run) => {
-      const { deployment, first, second } = await deploy();
-      expect(await deployment.run(first(run))).toMatchObject({ ran: true });
-      await deployment.clock.advance(55 * 60_000);
-      expect(await deployment.run(second(run))).toEqual({ ran: false, reason: "duplicate" });
-      expect(await deployment.run(second("next"))).toMatchObject({ ran: true });
-    });
+  it.each([
+    ["a Date", DUE],
+    ["a string", "2027-W01"],
+  ])("both versions give %s the same ID", async (_, run) => {
+    const { deployment, first, second } = await deploy();
+    expect(await deployment.run(first(run))).toMatchObject({ ran: true });
+    await deployment.clock.advance(55 * 60_000);
+    expect(await deployment.run(second(run))).toEqual({ ran: false, reason: "duplicate" });
+    expect(await deployment.run(second("next"))).toMatchObject({ ran: true });
+  });
 
-    it("a run of the second version does not overlap with one of the first", async () => {
-      const { deployment, first, second } = await deploy();
-      const long = first("1", () => deployment.sleep(90_000));
-      const next = deployment.sleep(60_000).then(() => second("2"));
-      expect(await deployment.run(Promise.all([long, next]))).toMatchObject([
-        { ran: true },
-        { ran: false, reason: "overlap" },
-      ]);
-    });
-  },
-);
+  it("a run of the second version does not overlap with one of the first", async () => {
+    const { deployment, first, second } = await deploy();
+    const long = first("1", () => deployment.sleep(90_000));
+    const next = deployment.sleep(60_000).then(() => second("2"));
+    expect(await deployment.run(Promise.all([long, next]))).toMatchObject([
+      { ran: true },
+      { ran: false, reason: "overlap" },
+    ]);
+  });
+});

@@ -139,7 +139,7 @@ describe.each(bothOrders(withNewest("added-once")))("first %s, then %s", (first,
   });
 });
 
-describe.each(bothOrders(withNewest("added-weights")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("moved-tombstones")))("first %s, then %s", (first, second) => {
   it("the other version sees a heavy waiter, is excluded by it, and takes its lease over", async () => {
     const [heavy, light] = [start(first, { waitMs: 60_000 }), start(second)];
     await light.ask("acquire", "api", "permit");
@@ -155,8 +155,7 @@ describe.each(bothOrders(withNewest("added-weights")))("first %s, then %s", (fir
   });
 });
 
-// The release renamed-lines stands in the same line, but knows no weights.
-describe.each(withNewest("renamed-lines"))("weights and changed limits beside %s", (release) => {
+describe.each(withNewest("moved-tombstones"))("weights and changed limits beside %s", (release) => {
   it("a heavy call gets its turn among busy tasks of that version, which can take its lease over", async () => {
     const [old, current] = [start(release), start("current", { waitMs: 60_000 })];
     const turns = old.ask("takeTurns", "api", "permit", 4);

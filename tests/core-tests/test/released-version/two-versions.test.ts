@@ -32,7 +32,7 @@ const sameVersion = await loadAs(version);
 const later = await loadAs("99.0.0");
 const baseline = await load(builds.program(BASELINE, "copy"));
 /** The objects of this release do not name their version. */
-const unversioned = await load(builds.program("0.7.13", "copy"));
+const unversioned = await load(builds.program("moved-tombstones", "copy"));
 
 const work = (): void => {};
 const OWNER = { owner: "ann", ttlMs: 1_000 };
@@ -149,7 +149,7 @@ describe("on one client", () => {
   };
 
   const OTHERS = [
-    ["0.7.13", unversioned, 2],
+    ["moved-tombstones", unversioned, 2],
     [BASELINE, baseline, 2],
     ["a later version", later, 2],
     ["another copy of this version", sameVersion, 1],

@@ -114,13 +114,13 @@ it(`the exports that the manual of ${BASELINE} names still exist`, () => {
 
 it("control: the examples do not compile with a release that lacks one of their options", () => {
   const examples = codeBlocksIn(builds.checkout(BASELINE), ["docs/guides/once.md"]);
-  expect(compileExamples("0.7.13", examples)).toContainEqual(
+  expect(compileExamples("moved-tombstones", examples)).toContainEqual(
     expect.stringContaining("'allowEviction'"),
   );
 });
 
 it("control: an export is missed in a release that lacks it", () => {
-  expect(compileExports("added-locks-by-owner")).toContainEqual(
+  expect(compileExports("moved-tombstones")).toContainEqual(
     expect.stringContaining("no exported member 'runScheduled'"),
   );
 });

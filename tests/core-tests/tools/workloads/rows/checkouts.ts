@@ -37,8 +37,9 @@ export const CHECKOUTS: readonly Workload[] = [
   },
   {
     ...setup,
-    name: "3 processes lock a cart and its products, and one runs 0.7.7",
-    mixedWith: "0.7.7",
+    name: "3 processes lock a cart and its products, and one never steps aside",
+    // In this release, a call for several resources never leaves a line.
+    mixedWith: "moved-tombstones",
     run: (world, releasedCore) =>
       checkOut(world, [world.start(), world.start(), world.start({}, undefined, releasedCore)]),
   },
