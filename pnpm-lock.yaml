@@ -247,8 +247,8 @@ importers:
         version: link:../..
     devDependencies:
       '@cloudflare/workers-types':
-        specifier: 5.20270101.1
-        version: 5.20270101.1
+        specifier: 5.20270106.1
+        version: 5.20270106.1
       '@redlatch/test-servers':
         specifier: workspace:*
         version: link:../../tests/test-servers
@@ -278,8 +278,8 @@ importers:
         specifier: workspace:*
         version: link:../../tests/test-servers
       deno:
-        specifier: 2.9.10
-        version: 2.9.10
+        specifier: 2.9.11
+        version: 2.9.11
 
   apps/node-cron:
     dependencies:
@@ -1052,8 +1052,8 @@ importers:
         specifier: 1.5.0
         version: 1.5.0
       deno:
-        specifier: 2.9.10
-        version: 2.9.10
+        specifier: 2.9.11
+        version: 2.9.11
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -1377,8 +1377,8 @@ packages:
   '@cloudflare/workers-types@5.20261225.1':
     resolution: {integrity: sha512-3c/yTUEo8Th4aKwTkBikA+Q00JJKyvAT94K6Akj3dsopC+x0buwN1znORnK9MxG7DCCTHDugozhUjRa/ej1SJg==}
 
-  '@cloudflare/workers-types@5.20270101.1':
-    resolution: {integrity: sha512-ieytXGXuLr+wwSnE2tc46Z1Mn8W5ngY3HoJHlIhROneQ5+pCPp/vtCScr+MD36k3x22tpYX5U9ny6NUc+UeOvg==}
+  '@cloudflare/workers-types@5.20270106.1':
+    resolution: {integrity: sha512-bBIIkSVFFeSx5Jqen7ICbjFd1QChyzyVcyxy+O8gSKecV32/rdYzGB8eUXRhPUUC+fr5nw0ftR1nOzfn7mDmwg==}
 
   '@cloudflare/workers-utils@0.68.0':
     resolution: {integrity: sha512-5iZ+NLOlfDqjyFAfh3KACISRmrwMC7+Vloq2XoTT5IGVHkU7RyAFEh471yrUJoBAfy7I1iQKBWJGvLxr7XZzPA==}
@@ -1397,35 +1397,35 @@ packages:
     resolution: {integrity: sha512-IchNf6dN4tHoMFIn/7OE8LWZ19Y6q/67Bmf6vnGREv8RSbBVb9LPJxEcnwrcwX6ixSvaiGoomAUvu4YSxXrVgw==}
     engines: {node: '>=12'}
 
-  '@deno/darwin-arm64@2.9.10':
-    resolution: {integrity: sha512-5yrWbeU6xIyhSiQuq2X5+BobKlv2cey35fZ2qxf/rCCXZRz0nnriQ23OE+2odN96egMhxZmtxW9VhNq0AIEybg==}
+  '@deno/darwin-arm64@2.9.11':
+    resolution: {integrity: sha512-3SbqwUcHOVCsVYZAuliHibisA4P5mLnmZg2I5zLkyWHDl3tYvIn2dtcAgiUTHPQthhmCmguWTV0S9Gym2y0FQw==}
     cpu: [arm64]
     os: [darwin]
 
-  '@deno/darwin-x64@2.9.10':
-    resolution: {integrity: sha512-bhMwyXqArSKtWkpSD7eCa2gUFF5n+4Ih1+v03PzVDNxFd+thoppZ6QwGoxHJkbYlAt1jpCI2S5VEiP1pd4/TmQ==}
+  '@deno/darwin-x64@2.9.11':
+    resolution: {integrity: sha512-zt/VwIsRri0FfGaWGbNpiNLN+TzqaX3YoYM2/E96ot9spiNjxDZS81ahF8CJ0lXmyZz27eV25El/84la2dVipA==}
     cpu: [x64]
     os: [darwin]
 
-  '@deno/linux-arm64-glibc@2.9.10':
-    resolution: {integrity: sha512-FVksZNspfenOxc2eOI8vq/ncg3mdcrh7/0MHU/rS5dCDmesVCgQJdiRoV6dVfvLAka1Qv0RYxG8ss3bLCEX1bQ==}
+  '@deno/linux-arm64-glibc@2.9.11':
+    resolution: {integrity: sha512-j0z3MS9mE38mRUPZRfL0KrwHZxdZWkhiQ2ZMBIpn6Cq449GfcO2/08e1oJFNWtIzV3CU1XtaCkjITPjbJ6wIrA==}
     cpu: [arm64]
     os: [linux]
     libc: [glibc]
 
-  '@deno/linux-x64-glibc@2.9.10':
-    resolution: {integrity: sha512-Tb1+MxuGrPT3T7E+tiG0C9W/hbgakzvbkJHI9xPEWlmafODo8S+3FSHxpAQcrXG67/MCpTpB2TR6Lye1xT9S/w==}
+  '@deno/linux-x64-glibc@2.9.11':
+    resolution: {integrity: sha512-YaUdEATJDlunnuEqEUeHAJqG2/GaNdtkH+hphSx1j23mQpZUFbntqL52Keok4W8WWknOV5ZB5eXOwZaB0vyt4w==}
     cpu: [x64]
     os: [linux]
     libc: [glibc]
 
-  '@deno/win32-arm64@2.9.10':
-    resolution: {integrity: sha512-iJxWFoaezZWK6GuLse2vPPYHXX1TovyChdb33LQRMX8QXqdNcihUhF4jE5wOo5johndV8nshNezzl80H/CpOgw==}
+  '@deno/win32-arm64@2.9.11':
+    resolution: {integrity: sha512-Tby0LpFHX1mdD9PFQOCui8bO8mFDyPTFMH1dmnxJYHrLcPbwI+aVxVQQ6sUyZoWpSJznSL2kB6Cv6ccI0NsOzw==}
     cpu: [arm64]
     os: [win32]
 
-  '@deno/win32-x64@2.9.10':
-    resolution: {integrity: sha512-MNLQPWNm4DgeMOUIswIfBT5oyIhQJsMvlvYR6ARQ7t6Bv9EQXLc8X9iFTJ14fP13zbeTrMntCAHm0CebMZRF9w==}
+  '@deno/win32-x64@2.9.11':
+    resolution: {integrity: sha512-ImlfqUcT0EqdDuE37V9WN0KX7V11CelmxrzglAYsx4tbw0WgnuQlPqHFXEyHCeJoSjFaOfhLV2o9/qNnltOsRw==}
     cpu: [x64]
     os: [win32]
 
@@ -3972,8 +3972,8 @@ packages:
       supports-color:
         optional: true
 
-  deno@2.9.10:
-    resolution: {integrity: sha512-veZiwFnf3Segk/wq2CossWA/u1sB836Wklh4bljjAiV4is4/7hOLs9TWw/AFmLCctGMHa6Daep8AuWb5qwJVfQ==}
+  deno@2.9.11:
+    resolution: {integrity: sha512-8f86bVfXh7Qb6n3CwDa7BWHBUMTQX5D8EEmz3DKpU1djm1XV7Zo2MLHhbBu3f2lye9cB1aPN82u2pz/aSpXe5w==}
     hasBin: true
 
   denque@1.5.1:
@@ -6172,7 +6172,7 @@ snapshots:
 
   '@cloudflare/workers-types@5.20261225.1': {}
 
-  '@cloudflare/workers-types@5.20270101.1': {}
+  '@cloudflare/workers-types@5.20270106.1': {}
 
   '@cloudflare/workers-utils@0.68.0(vitest@5.1.2)':
     dependencies:
@@ -6190,22 +6190,22 @@ snapshots:
     dependencies:
       '@jridgewell/trace-mapping': 0.3.9
 
-  '@deno/darwin-arm64@2.9.10':
+  '@deno/darwin-arm64@2.9.11':
     optional: true
 
-  '@deno/darwin-x64@2.9.10':
+  '@deno/darwin-x64@2.9.11':
     optional: true
 
-  '@deno/linux-arm64-glibc@2.9.10':
+  '@deno/linux-arm64-glibc@2.9.11':
     optional: true
 
-  '@deno/linux-x64-glibc@2.9.10':
+  '@deno/linux-x64-glibc@2.9.11':
     optional: true
 
-  '@deno/win32-arm64@2.9.10':
+  '@deno/win32-arm64@2.9.11':
     optional: true
 
-  '@deno/win32-x64@2.9.10':
+  '@deno/win32-x64@2.9.11':
     optional: true
 
   '@docsearch/css@3.8.2': {}
@@ -8182,14 +8182,14 @@ snapshots:
     optionalDependencies:
       supports-color: 10.2.2
 
-  deno@2.9.10:
+  deno@2.9.11:
     optionalDependencies:
-      '@deno/darwin-arm64': 2.9.10
-      '@deno/darwin-x64': 2.9.10
-      '@deno/linux-arm64-glibc': 2.9.10
-      '@deno/linux-x64-glibc': 2.9.10
-      '@deno/win32-arm64': 2.9.10
-      '@deno/win32-x64': 2.9.10
+      '@deno/darwin-arm64': 2.9.11
+      '@deno/darwin-x64': 2.9.11
+      '@deno/linux-arm64-glibc': 2.9.11
+      '@deno/linux-x64-glibc': 2.9.11
+      '@deno/win32-arm64': 2.9.11
+      '@deno/win32-x64': 2.9.11
 
   denque@1.5.1: {}
 
