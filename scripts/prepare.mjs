@@ -2,11 +2,13 @@ import { existsSync } from "node:fs";
 import { isRedlatchStale } from "./build-state.mjs";
 import { inRepository } from "./repository.mjs";
 
-// Builds the package `redlatch`, unless its build is current. npm and yarn run this script after an installation in
-// this folder, before packing, and for users who install from git.
+// Builds the package `redlatch`, unless its build is current. npm and Yarn run this script as `prepare`: after an
+// installation in this folder, before packing, and for users who install from git. pnpm prepares a clone from git with
+// `pnpm install`, which builds nothing, so it needs this script as `prepack`.
 
 /** `pnpm install` installs the whole workspace, and builds nothing. */
 const isForWorkspace =
+  process.env.npm_lifecycle_event === "prepare" &&
   process.env.npm_command === "install" &&
   process.env.npm_config_user_agent?.startsWith("pnpm") &&
   existsSync(inRepository("node_modules/.pnpm"));
@@ -16,7 +18,7 @@ const advice = process.env.npm_config_user_agent?.startsWith("bun")
   ? "Bun does not install the build tools of a git dependency. Run `npm pack --allow-git=all git+file:///path/to/redlatch`, and pass the packed file to `bun add`"
   : "run `npm install` in its folder first, or install it from git+file://";
 
-// For an installation from git, npm runs this twice.
+// npm runs this twice when it packs, or installs from git.
 if (!isForWorkspace && isRedlatchStale()) {
   if (!existsSync(inRepository("node_modules/esbuild"))) {
     console.error(`redlatch cannot be built yet: ${advice}`);

@@ -26,11 +26,16 @@ export async function copyRepository(folder: string): Promise<void> {
   for (const file of files.filter((file) => existsSync(join(repository, file)))) {
     cpSync(join(repository, file), join(folder, file), { recursive: true });
   }
-  const identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
   await run(folder, "git", ["init", "--quiet", "--initial-branch=main"]);
   await run(folder, "git", ["add", "--all"]);
+  await commitChanges(folder, "Everything");
+}
+
+/** Commits the changes to the tracked files of a copy. */
+export async function commitChanges(folder: string, message: string): Promise<void> {
+  const identity = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
   // A contributor's git may be set to sign every commit, but it has no key for this identity.
-  const commit = ["commit", "--quiet", "--no-gpg-sign", "--message", "Everything"];
+  const commit = ["commit", "--all", "--quiet", "--no-gpg-sign", "--message", message];
   await run(folder, "git", [...identity, ...commit]);
 }
 

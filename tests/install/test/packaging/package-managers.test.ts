@@ -1,9 +1,11 @@
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { beforeAll, expect, inject, it } from "vitest";
+import { join } from "node:path";
+import { beforeAll, beforeEach, expect, inject, it } from "vitest";
 import { bun } from "../../../runtimes/src/runtimes.ts";
 import { packageManagers } from "../../src/package-managers.ts";
 import { FIRST_LOCK, useProjects } from "../../src/projects.ts";
-import { commitBuild, readJson, version } from "../../src/repository.ts";
+import { commitBuild, commitChanges, readJson, version } from "../../src/repository.ts";
 import { readRegistry, run } from "../../src/run.ts";
 
 const archive = inject("archive");
@@ -18,19 +20,53 @@ const {
 } = useProjects();
 let clone: string;
 
+/** Each build from a clone adds one character to this file. */
+const buildLog = join(createFolder(), "builds");
+const countBuilds = () => readFileSync(buildLog, "utf8").length;
+
+async function logBuilds(folder: string): Promise<void> {
+  const code = `(await import("node:fs")).appendFileSync(${JSON.stringify(buildLog)}, ".");\n`;
+  appendFileSync(join(folder, "scripts/build-redlatch.mjs"), code);
+  await commitChanges(folder, "Log builds");
+}
+
 beforeAll(async () => {
   clone = await createClone();
   await commitBuild(clone);
+  await logBuilds(clone);
 });
+beforeEach(() => writeFileSync(buildLog, ""));
 
-it("the README's command installs from git with npm 10", async () => {
+it("the README's command installs from git with npm 10, and builds once", async () => {
   await expectInstalled(await installFromGit(10, clone));
+  expect(countBuilds()).toBe(1);
 });
 
-it.each(["pnpm", "yarn"] as const)("%s installs from git", async (name) => {
+it.each(["pnpm", "yarn"] as const)("%s installs from git, and builds once", async (name) => {
   const project = createProject();
   await packageManagers[name](project, [`git+file://${clone}`, "ioredis"]);
   await expectInstalled(project);
+  expect(countBuilds()).toBe(1);
+});
+
+// With a pin, pnpm downloads that version of itself, and stops before the build if the registry serves no signatures.
+it("pnpm installs from a git repository that pins no pnpm, and builds once", async () => {
+  const unpinned = await createClone();
+  const { packageManager: _, ...manifest } = readJson(unpinned, "package.json");
+  writeFileSync(join(unpinned, "package.json"), JSON.stringify(manifest));
+  await logBuilds(unpinned);
+  const project = createProject();
+  await packageManagers.pnpm(project, [`git+file://${unpinned}`, "ioredis"]);
+  await expectInstalled(project);
+  expect(countBuilds()).toBe(1);
+});
+
+it("`npm pack` builds once, although it runs both `prepack` and `prepare`", async () => {
+  const folder = await createClone();
+  await logBuilds(folder);
+  await run(folder, "npm", ["install", "--ignore-scripts"]);
+  await run(folder, "npm", ["pack"]);
+  expect(countBuilds()).toBe(1);
 });
 
 it.each(Object.entries(packageManagers))(
