@@ -4,7 +4,7 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 
-const DEMO = fileURLToPath(new URL("../demo/demo.mjs", import.meta.url));
+const DEMO = fileURLToPath(new URL("../demo/demo.ts", import.meta.url));
 
 it("the demo shows that a late writer corrupts data without the token, and is refused with it", async () => {
   const child = spawn(process.execPath, [DEMO], {

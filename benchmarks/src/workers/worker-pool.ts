@@ -6,7 +6,6 @@ import type { AnswerMessage, Answers, Order, OrderMessage } from "./messages.ts"
 
 /** Longer than any order takes. It only ends a run whose worker hangs. */
 const LIMIT_MS = 60_000;
-const REGISTER = fileURLToPath(new URL("../register.mjs", import.meta.url));
 const WORKER = fileURLToPath(new URL("worker.ts", import.meta.url));
 /**
  * Without these options V8 discards the compiled code of a subject while others have their turns: it takes a process
@@ -32,7 +31,7 @@ export interface Crew extends AsyncDisposable {
 export async function startCrew(size: number): Promise<Crew> {
   const children = Array.from({ length: size }, () =>
     fork(WORKER, {
-      execArgv: [...KEEP_CODE, "--expose-gc", "--import", REGISTER],
+      execArgv: [...KEEP_CODE, "--expose-gc"],
       env: { ...process.env, NODE_OPTIONS: "" },
     }),
   );

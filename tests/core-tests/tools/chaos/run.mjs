@@ -1,6 +1,6 @@
-import "../../../test-servers/src/processes/register-loader.mjs";
+import "../../../test-servers/src/processes/use-sources.mjs";
 
-// `pnpm chaos` starts here. A static import would load before the loader is registered.
+// `pnpm chaos` starts here. Node would resolve a static import before the hook is registered.
 const { main } = await import("./main.ts");
 // The result is known, so handles of broken connections need not be waited for.
 process.exit(await main(process.argv.slice(2)));

@@ -35,8 +35,13 @@ export async function runSeeds(
   await Promise.all(Array.from({ length: wish.workers }, () => work(take, finish)));
 }
 
+/** A worker thread does not inherit the module hooks of the main thread. */
+const USE_SOURCES = new URL("../../../test-servers/src/processes/use-sources.mjs", import.meta.url);
+
 function work(take: () => Batch | undefined, finish: (result: BatchResult) => void): Promise<void> {
-  const worker = new Worker(new URL("worker.mjs", import.meta.url));
+  const worker = new Worker(new URL("worker.ts", import.meta.url), {
+    execArgv: ["--import", USE_SOURCES.href],
+  });
   return new Promise((resolve, reject) => {
     const goOn = (): void => {
       const batch = take();

@@ -1,25 +1,7 @@
 import { fileURLToPath } from "node:url";
-import { build } from "esbuild";
+import "../../../test-servers/src/processes/use-sources.mjs";
 
-// `pnpm simulate`. The program is built first, from the current sources.
-const path = (file) => fileURLToPath(new URL(file, import.meta.url));
-const outdir = path("../../.cache/simulation");
-await build({
-  entryPoints: [path("main.ts"), path("worker.ts")],
-  outdir,
-  outExtension: { ".js": ".mjs" },
-  bundle: true,
-  splitting: true,
-  format: "esm",
-  platform: "node",
-  target: "node26",
-  sourcemap: true,
-  logLevel: "error",
-  alias: {
-    "@redlatch/core": path("../../../../packages/core/src/index.ts"),
-    "@redlatch/testing/simulator": path("../../../../packages/testing/src/simulator/index.ts"),
-    "@redlatch/testing": path("../../../../packages/testing/src/index.ts"),
-  },
-});
-const { main } = await import(new URL("../../.cache/simulation/main.mjs", import.meta.url).href);
-process.exitCode = await main(path("../../../../"), process.argv.slice(2));
+// `pnpm simulate` starts here. Node would resolve a static import before the hook is registered.
+const { main } = await import("./main.ts");
+const root = fileURLToPath(new URL("../../../../", import.meta.url));
+process.exitCode = await main(root, process.argv.slice(2));

@@ -1,5 +1,5 @@
-import "../../../test-servers/src/processes/register-loader.mjs";
+import "../../../test-servers/src/processes/use-sources.mjs";
 
-// `pnpm workloads` starts here. A static import would load before the loader is registered.
+// `pnpm workloads` starts here. Node would resolve a static import before the hook is registered.
 const { main } = await import("./main.ts");
 process.exitCode = await main(process.argv.slice(2));

@@ -8,7 +8,7 @@ export type ScriptProcess = ChildProcess & {
   readonly stderr: NonNullable<ChildProcess["stderr"]>;
 };
 
-const LOADER = new URL("register-loader.mjs", import.meta.url).href;
+const USE_SOURCES = new URL("use-sources.mjs", import.meta.url).href;
 
 export interface ScriptOptions {
   /** Runs the file in a terminal of its own. What is written to `stdin` is typed there. */
@@ -30,8 +30,8 @@ export function spawnScript(
   env: Readonly<Record<string, string>> = {},
   { terminal = false }: ScriptOptions = {},
 ): ScriptProcess {
-  const loader = file.pathname.endsWith(".ts") ? ["--import", LOADER] : [];
-  const node = [process.execPath, ...loader, fileURLToPath(file), ...args];
+  const imports = file.pathname.endsWith(".ts") ? ["--import", USE_SOURCES] : [];
+  const node = [process.execPath, ...imports, fileURLToPath(file), ...args];
   const [program, ...rest] = terminal ? inTerminal(node) : node;
   const child = spawn(program as string, rest, {
     stdio: [terminal ? "pipe" : "ignore", "pipe", "pipe"],

@@ -1,3 +1,0 @@
-import "../../../tests/test-servers/src/processes/register-loader.mjs";
-
-await import("./demo.ts");

@@ -1,4 +1,0 @@
-import { registerHooks } from "node:module";
-import { load, resolve } from "./typescript-loader.mjs";
-
-registerHooks({ load, resolve });
