@@ -98,5 +98,5 @@ jobs:
           package-manager-cache: false
       - uses: pnpm/action-setup@v6
       - run: pnpm install --frozen-lockfile
-      - run: node scripts/programs.mjs redis-server
+      - run: node scripts/programs.ts redis-server
       - run: pnpm ${{ matrix.command }}

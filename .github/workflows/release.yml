@@ -38,7 +38,7 @@ jobs:
       - name: push the built package, for installations from git
         run: |
           git fetch origin built:built || true
-          node scripts/built-branch.mjs
+          node scripts/built-branch.ts
           git push origin built
       - uses: changesets/action@v2
         with:

@@ -4,7 +4,7 @@ import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
-import { program } from "../scripts/deno-program.mjs";
+import { program } from "../scripts/deno-program.ts";
 
 type Environment = Readonly<Record<string, string>>;
 

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { requireProgram } from "@redlatch/test-servers";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { openBrowser } from "../scripts/open-browser.mjs";
+import { openBrowser } from "../scripts/open-browser.ts";
 import { STORIES } from "../src/stories/stories.ts";
 
 let browser: Awaited<ReturnType<typeof openBrowser>>;

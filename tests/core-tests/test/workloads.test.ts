@@ -12,7 +12,7 @@ const recorded = parseTable(readFileSync(inTool("workload-table.md"), "utf8"));
 /** Runs `pnpm workloads`. */
 const runWorkloads = (...args: string[]) =>
   new Promise<{ code: unknown; stdout: string; stderr: string }>((resolve) => {
-    execFile(process.execPath, [inTool("run.mjs"), ...args], (error, stdout, stderr) =>
+    execFile(process.execPath, [inTool("run.ts"), ...args], (error, stdout, stderr) =>
       resolve({ code: error ? error.code : 0, stdout, stderr }),
     );
   });

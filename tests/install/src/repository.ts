@@ -44,5 +44,5 @@ export async function commitBuild(folder: string): Promise<void> {
   // Installed and built like this checkout.
   symlinkSync(join(repository, "node_modules"), join(folder, "node_modules"));
   cpSync(join(repository, "dist"), join(folder, "dist"), { recursive: true });
-  await run(folder, process.execPath, ["scripts/built-branch.mjs"]);
+  await run(folder, process.execPath, ["scripts/built-branch.ts"]);
 }

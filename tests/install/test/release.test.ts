@@ -40,7 +40,7 @@ beforeAll(async () => {
     },
   );
   const address = { GITHUB_SERVER_URL: "https://git.example", GITHUB_REPOSITORY: "owner/redlatch" };
-  await run(copy, process.execPath, ["scripts/set-repository.mjs"], address);
+  await run(copy, process.execPath, ["scripts/set-repository.ts"], address);
 });
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 

@@ -15,12 +15,12 @@ beforeAll(() => copyRepository(copy));
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 it.each(["quick", "full", "packaging", "coverage"])(
-  "on Windows, `test.mjs %s` advises WSL, and keeps what npm has installed",
+  "on Windows, `test.ts %s` advises WSL, and keeps what npm has installed",
   async (command) => {
     const lockfile = join(copy, "node_modules/.package-lock.json");
     mkdirSync(join(copy, "node_modules"), { recursive: true });
     writeFileSync(lockfile, "{}");
-    const args = ["--import", AS_WINDOWS, "scripts/test.mjs", command];
+    const args = ["--import", AS_WINDOWS, "scripts/test.ts", command];
     await expect(run(copy, process.execPath, args)).rejects.toThrow("run it in WSL");
     expect(existsSync(lockfile)).toBe(true);
   },

@@ -17,7 +17,7 @@ export { outcome } from "./outcome.ts";
 export { type PollingOptions, pollUntil } from "./polling.ts";
 export { type ProcessState, processState } from "./processes/process-state.ts";
 export { type ScriptOptions, type ScriptProcess, spawnScript } from "./processes/spawn-script.ts";
-export { requireProgram } from "./programs/find-program.mjs";
+export { requireProgram } from "./programs/find-program.ts";
 export type { RestAnswer } from "./rest/rest-protocol.ts";
 export {
   type ForcedAnswer,

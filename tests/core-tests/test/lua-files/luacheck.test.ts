@@ -10,7 +10,7 @@ import {
   type LuaFiles,
   listLuaFolders,
   readLuaFiles,
-} from "../../../../scripts/lua.mjs";
+} from "../../../../scripts/lua.ts";
 
 const OPTIONS = [
   ["--no-config", "--formatter", "plain", "--no-max-line-length"],

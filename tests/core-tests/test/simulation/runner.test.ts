@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseCommandLine } from "../../tools/simulation/arguments.ts";
 
 const run = promisify(execFile);
-const program = fileURLToPath(new URL("../../tools/simulation/run.mjs", import.meta.url));
+const program = fileURLToPath(new URL("../../tools/simulation/run.ts", import.meta.url));
 
 describe("pnpm simulate", () => {
   let directory: string;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
-import { generateModule, MODULE_NAME } from "../../../../scripts/lua.mjs";
+import { generateModule, MODULE_NAME } from "../../../../scripts/lua.ts";
 import { findDefinitions } from "./definitions.ts";
 import {
   type ChangedFile,

@@ -36,7 +36,7 @@ export async function runSeeds(
 }
 
 /** A worker thread does not inherit the module hooks of the main thread. */
-const USE_SOURCES = new URL("../../../test-servers/src/processes/use-sources.mjs", import.meta.url);
+const USE_SOURCES = new URL("../../../test-servers/src/processes/use-sources.ts", import.meta.url);
 
 function work(take: () => Batch | undefined, finish: (result: BatchResult) => void): Promise<void> {
   const worker = new Worker(new URL("worker.ts", import.meta.url), {

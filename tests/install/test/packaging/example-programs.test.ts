@@ -94,7 +94,7 @@ it("the manual's first Worker runs in a new project, with the printed command", 
 it("the service for Deno reserves seats outside the repository", async () => {
   const { project, start } = await copyExample("deno-http");
   const program = await run(repository, process.execPath, [
-    "apps/deno-http/scripts/deno-program.mjs",
+    "apps/deno-http/scripts/deno-program.ts",
   ]);
   const bin = join(createFolder(), "bin");
   mkdirSync(bin);

@@ -42,7 +42,7 @@ it("`turbo run test` has a command for each package with tests, and caches none"
     expect(tasks, folder).toContainEqual(
       expect.objectContaining({
         package: readJson(clone, folder, "package.json").name,
-        command: expect.stringContaining("scripts/test.mjs"),
+        command: expect.stringContaining("scripts/test.ts"),
         resolvedTaskDefinition: expect.objectContaining({ cache: false }),
       }),
     );

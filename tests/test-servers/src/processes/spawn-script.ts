@@ -8,7 +8,7 @@ export type ScriptProcess = ChildProcess & {
   readonly stderr: NonNullable<ChildProcess["stderr"]>;
 };
 
-const USE_SOURCES = new URL("use-sources.mjs", import.meta.url).href;
+const USE_SOURCES = new URL("use-sources.ts", import.meta.url).href;
 
 export interface ScriptOptions {
   /** Runs the file in a terminal of its own. What is written to `stdin` is typed there. */

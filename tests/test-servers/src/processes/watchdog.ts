@@ -35,11 +35,15 @@ function tell(line: string): void {
 
 function startWatchdog(): ChildProcess {
   // Detached, so that Ctrl-C in the terminal does not end it before its work is done.
-  const child = spawn(process.execPath, [fileURLToPath(new URL("watchdog.mjs", import.meta.url))], {
-    stdio: ["pipe", "ignore", "ignore"],
-    detached: true,
-    env: {},
-  });
+  const child = spawn(
+    process.execPath,
+    [fileURLToPath(new URL("watchdog-process.ts", import.meta.url))],
+    {
+      stdio: ["pipe", "ignore", "ignore"],
+      detached: true,
+      env: {},
+    },
+  );
   child.unref();
   const pipe = child.stdin as typeof child.stdin & { unref?: () => void };
   pipe.unref?.();

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pollUntil } from "../polling.ts";
 import { processState } from "../processes/process-state.ts";
 import { unwatchProcess, watchProcess } from "../processes/watchdog.ts";
-import { requireProgram } from "./find-program.mjs";
+import { requireProgram } from "./find-program.ts";
 import {
   PortTakenError,
   type ProgramSettings,

@@ -1,5 +1,5 @@
 import { pollUntil } from "../polling.ts";
-import { requireProgram } from "../programs/find-program.mjs";
+import { requireProgram } from "../programs/find-program.ts";
 import { launchLocalProcess } from "../programs/local-process.ts";
 import { type Companion, startCompanion } from "./companion.ts";
 import type { RealServer, ServerOptions } from "./real-server.ts";

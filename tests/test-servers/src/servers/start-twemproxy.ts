@@ -1,5 +1,5 @@
 import { freePort } from "../network/free-port.ts";
-import { requireProgram } from "../programs/find-program.mjs";
+import { requireProgram } from "../programs/find-program.ts";
 import { type Companion, startCompanion } from "./companion.ts";
 import type { RealServer } from "./real-server.ts";
 

@@ -6,7 +6,7 @@ import { acquire } from "../../../../../packages/core/src/acquire/acquire.ts";
 import { NamedLock } from "../../../../../packages/core/src/api/named-lock.ts";
 import { Redlock } from "../../../../../packages/core/src/api/redlock.ts";
 import type { BuildCommand, Primitive } from "../../../../../packages/core/src/quorum/primitive.ts";
-import { expand, readLuaFiles } from "../../../../../scripts/lua.mjs";
+import { expand, readLuaFiles } from "../../../../../scripts/lua.ts";
 import { connect } from "../harness/ioredis.ts";
 
 const FIND_HOLDER = `local key, value, ms = KEYS[1], ARGV[1], ARGV[2]

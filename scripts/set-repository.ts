@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { Failure, main } from "./command.mjs";
+import { Failure, main } from "./command.ts";
 import { inRepository, readJson, repositoryAddress } from "./repository.mjs";
 
 // Writes the address of the repository to the manifests and READMEs of the published packages. npm compares it with the

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { isRedlatchStale } from "./build-state.mjs";
-import { main, output, run } from "./command.mjs";
+import { main, output, run } from "./command.ts";
 import { inRepository, readJson, root } from "./repository.mjs";
-import { environmentWithTools, removeNpmInstallation } from "./tools.mjs";
+import { environmentWithTools, removeNpmInstallation } from "./tools.ts";
 
 // `npm run demo`: builds the package `redlatch` if necessary, and runs its command `demo`.
 

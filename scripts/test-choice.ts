@@ -1,7 +1,7 @@
 import { relative } from "node:path";
-import { Failure, output } from "./command.mjs";
+import { Failure, output } from "./command.ts";
 import { root } from "./repository.mjs";
-import { IN_VIRTUAL_TIME, isInside } from "./test-needs.mjs";
+import { IN_VIRTUAL_TIME, isInside } from "./test-needs.ts";
 
 // Which tests the arguments of `npm test` choose, and which belong to a package.
 

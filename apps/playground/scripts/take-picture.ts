@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
-import { requireProgram } from "../../../tests/test-servers/src/programs/find-program.mjs";
-import { openBrowser } from "./open-browser.mjs";
+import { requireProgram } from "../../../tests/test-servers/src/programs/find-program.ts";
+import { openBrowser } from "./open-browser.ts";
 
 // Takes the picture in the README of the repository: the end of the first story.
 

@@ -1,6 +1,6 @@
 import { existsSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { Failure, output } from "./command.mjs";
+import { Failure, output } from "./command.ts";
 import { inRepository, readJson } from "./repository.mjs";
 
 /** Fails on Windows, where pnpm and npx are batch files, and where the tests lack Redis and signals. */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { CompilerState, Extractor, ExtractorConfig } from "@microsoft/api-extractor";
-import { Failure, main } from "./command.mjs";
+import { Failure, main } from "./command.ts";
 import { inRepository, readJson, root } from "./repository.mjs";
 
 // Compares the exports of the built packages with the reports in `packages/*/api`. With `--write` it updates the

@@ -1,4 +1,4 @@
-import "../../../test-servers/src/processes/use-sources.mjs";
+import "../../../test-servers/src/processes/use-sources.ts";
 
 // With this variable, ioredis would print the password.
 delete process.env.DEBUG;

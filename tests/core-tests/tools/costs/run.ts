@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
-import "../../../test-servers/src/processes/use-sources.mjs";
+import "../../../test-servers/src/processes/use-sources.ts";
 
 // `pnpm costs` prints the tables of docs/why/costs.md. With `--write` it also updates them there.
 const { values } = parseArgs({ options: { write: { type: "boolean" } } });

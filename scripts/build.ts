@@ -1,6 +1,6 @@
-import { Failure, main, run } from "./command.mjs";
+import { Failure, main, run } from "./command.ts";
 import { inRepository, root } from "./repository.mjs";
-import { isTurboTask, isWorkspaceInstalled } from "./tools.mjs";
+import { isTurboTask, isWorkspaceInstalled } from "./tools.ts";
 
 // The root is both the workspace and the package `redlatch`. `pnpm build` builds the workspace, and passes its arguments
 // to turbo. npm and turbo run this script to build only the package.

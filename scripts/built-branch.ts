@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { main, output, works } from "./command.mjs";
+import { main, output, works } from "./command.ts";
 import { readJson, root } from "./repository.mjs";
 
 // Commits the packed package `redlatch` to the local branch `built`, so that an installation from there builds nothing.

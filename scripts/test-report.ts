@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { inRepository, readJson } from "./repository.mjs";
 
-// `node scripts/test-report.mjs quick=0 full=1` adds up the last runs of these tiers, given their exit codes.
+// `node scripts/test-report.ts quick=0 full=1` adds up the last runs of these tiers, given their exit codes.
 
 /** The path of vitest's JSON report. */
 export const reportPath = (tier) => inRepository(`.cache/test-report-${tier}.json`);

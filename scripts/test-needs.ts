@@ -1,4 +1,4 @@
-import { PROGRAMS } from "../tests/test-servers/src/programs/find-program.mjs";
+import { PROGRAMS } from "../tests/test-servers/src/programs/find-program.ts";
 
 // What tests need before they can run. Each path names a test file, or a folder with a last slash, from the root.
 

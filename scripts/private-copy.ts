@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { output } from "./command.mjs";
+import { output } from "./command.ts";
 
 // Each function creates `bin/<command>` in a folder. Neither needs root or starts a service.
 

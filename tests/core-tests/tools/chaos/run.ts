@@ -1,4 +1,4 @@
-import "../../../test-servers/src/processes/use-sources.mjs";
+import "../../../test-servers/src/processes/use-sources.ts";
 
 // `pnpm chaos` starts here. Node would resolve a static import before the hook is registered.
 const { main } = await import("./main.ts");

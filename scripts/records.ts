@@ -1,5 +1,5 @@
-import { Failure, main, run } from "./command.mjs";
-import { ensurePrograms } from "./programs.mjs";
+import { Failure, main, run } from "./command.ts";
+import { ensurePrograms } from "./programs.ts";
 import { root } from "./repository.mjs";
 
 // `pnpm records` renews the files with which the tests compare the code.

@@ -1,18 +1,18 @@
 import { existsSync, rmSync } from "node:fs";
-import { Failure, main, output, run } from "./command.mjs";
-import { ensurePrograms } from "./programs.mjs";
+import { Failure, main, output, run } from "./command.ts";
+import { ensurePrograms } from "./programs.ts";
 import { inRepository, readJson, root } from "./repository.mjs";
-import { limitToFolders, listFiles, listTestFolders, namesFiles } from "./test-choice.mjs";
-import { acquireTestLock } from "./test-lock.mjs";
-import { listNeededPrograms, needsWholeWorkspace } from "./test-needs.mjs";
-import { readReport, reportPath } from "./test-report.mjs";
+import { limitToFolders, listFiles, listTestFolders, namesFiles } from "./test-choice.ts";
+import { acquireTestLock } from "./test-lock.ts";
+import { listNeededPrograms, needsWholeWorkspace } from "./test-needs.ts";
+import { readReport, reportPath } from "./test-report.ts";
 import {
   environmentWithTools,
   isTurboTask,
   isWorkspaceInstalled,
   refuseWindows,
   removeNpmInstallation,
-} from "./tools.mjs";
+} from "./tools.ts";
 import { listPackages } from "./workspace.mjs";
 
 // `npm test` (quick), `npm run test:full`, `npm run test:packaging`, `pnpm coverage`, and the script `test` of each
@@ -42,7 +42,7 @@ const COMMANDS = {
     dependencies: () => install(LIBRARY),
     programs: prepareLibraryTests,
     "format and lint": checkFormatAndLint,
-    types: () => pnpm("exec", "node", "scripts/check-types.mjs", "tsconfig.sources.json"),
+    types: () => pnpm("exec", "node", "scripts/check-types.ts", "tsconfig.sources.json"),
     build: () => pnpm("exec", "node", "scripts/prepare.mjs"),
     tests: runLibraryTests,
   },
@@ -51,8 +51,8 @@ const COMMANDS = {
     programs: () => ensurePrograms(),
     dependencies: () => install([]),
     "build and sizes": () => turbo("build", "test:built"),
-    types: () => pnpm("exec", "node", "scripts/check-types.mjs"),
-    "public API": () => pnpm("exec", "node", "scripts/api-report.mjs"),
+    types: () => pnpm("exec", "node", "scripts/check-types.ts"),
+    "public API": () => pnpm("exec", "node", "scripts/api-report.ts"),
     "unused code": () => pnpm("exec", "knip"),
     tests: async () => runTests((await namesFiles(vitestArguments)) ? "all" : "full"),
   },
@@ -193,7 +193,7 @@ await main(async () => {
   refuseWindows();
   if (!Object.hasOwn(COMMANDS, command)) {
     throw new Failure(
-      "usage: node scripts/test.mjs quick|full|packaging|coverage|package [arguments for vitest]",
+      "usage: node scripts/test.ts quick|full|packaging|coverage|package [arguments for vitest]",
     );
   }
   if (takesTurns()) await acquireTestLock();

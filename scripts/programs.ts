@@ -6,12 +6,12 @@ import {
   PROGRAMS,
   privateFolder,
   requireProgram,
-} from "../tests/test-servers/src/programs/find-program.mjs";
-import { Failure, main, output, works } from "./command.mjs";
-import { copyFromApt, copyFromConda } from "./private-copy.mjs";
+} from "../tests/test-servers/src/programs/find-program.ts";
+import { Failure, main, output, works } from "./command.ts";
+import { copyFromApt, copyFromConda } from "./private-copy.ts";
 import { root } from "./repository.mjs";
 
-// `node scripts/programs.mjs [name…]` provides the programs that tests start, by default all of them.
+// `node scripts/programs.ts [name…]` provides the programs that tests start, by default all of them.
 
 /** Prints each program's path, after fetching a private copy if necessary. Fails with a cure for each missing one. */
 export function ensurePrograms(names = Object.keys(PROGRAMS)) {

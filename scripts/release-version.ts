@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { STEPS_HEADING, splitChangeset } from "./changelog.mjs";
-import { Failure, main, run } from "./command.mjs";
+import { STEPS_HEADING, splitChangeset } from "./changelog.ts";
+import { Failure, main, run } from "./command.ts";
 import { inRepository, root } from "./repository.mjs";
 
 // Runs `changeset version`, which can only list changes, and adds the changesets' upgrade steps to the new version.

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import "../../../test-servers/src/processes/use-sources.mjs";
+import "../../../test-servers/src/processes/use-sources.ts";
 
 // `pnpm simulate` starts here. Node would resolve a static import before the hook is registered.
 const { main } = await import("./main.ts");

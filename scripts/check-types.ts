@@ -1,10 +1,10 @@
 import { existsSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { main, output, run } from "./command.mjs";
+import { main, output, run } from "./command.ts";
 import { inRepository, root } from "./repository.mjs";
 
-// `node check-types.mjs [project…]` checks the types of these projects. Without arguments, it checks every
+// `node check-types.ts [project…]` checks the types of these projects. Without arguments, it checks every
 // `tsconfig*.json` in the folders of the workspace, for which the packages have to be built.
 //
 // It uses TypeScript 7, which is several times as fast as TypeScript 6. Builds and tests stay with TypeScript 6,

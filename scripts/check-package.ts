@@ -1,9 +1,9 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { main, output, run } from "./command.mjs";
+import { main, output, run } from "./command.ts";
 
-// `node check-package.mjs [options for attw]` packs the package in this folder, and checks the packed file with publint
+// `node check-package.ts [options for attw]` packs the package in this folder, and checks the packed file with publint
 // and attw. It packs with pnpm, as a release does. attw would call npm, which takes five times as long in the workspace.
 
 await main(async () => {

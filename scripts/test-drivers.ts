@@ -1,9 +1,9 @@
 import { cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { Failure, main, output, run } from "./command.mjs";
-import { ensurePrograms } from "./programs.mjs";
+import { Failure, main, output, run } from "./command.ts";
+import { ensurePrograms } from "./programs.ts";
 import { inRepository, readJson, root } from "./repository.mjs";
-import { environmentWithTools } from "./tools.mjs";
+import { environmentWithTools } from "./tools.ts";
 
 // `npm run test:drivers -- newest` (or `oldest`) runs the adapters' tests with the newest or oldest version of each
 // major version that they support. The tests run in a copy of the repository, so that its own installation

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 const CACHE = fileURLToPath(new URL("../../../../.cache/programs/", import.meta.url));
 
 const WITH_MICROMAMBA =
-  "Install micromamba (https://mamba.readthedocs.io) and run `node scripts/programs.mjs`";
+  "Install micromamba (https://mamba.readthedocs.io) and run `node scripts/programs.ts`";
 
 /**
  * The programs that tests start. `onPath` lists their names on PATH. `apt` and `conda` name the package of a private
@@ -36,7 +36,7 @@ export const PROGRAMS = {
     onPath: ["nutcracker"],
     command: "nutcracker",
     apt: { name: "nutcracker", file: "usr/sbin/nutcracker" },
-    cure: "Install the package nutcracker (with apt, `node scripts/programs.mjs` fetches it)",
+    cure: "Install the package nutcracker (with apt, `node scripts/programs.ts` fetches it)",
   },
   luacheck: {
     onPath: ["luacheck"],
@@ -46,13 +46,13 @@ export const PROGRAMS = {
       file: "usr/bin/luacheck",
       luaPackages: ["lua5.1", "lua-argparse", "lua-filesystem"],
     },
-    cure: "Install luacheck (`brew install luacheck`, `luarocks install luacheck`; with apt, `node scripts/programs.mjs` fetches it)",
+    cure: "Install luacheck (`brew install luacheck`, `luarocks install luacheck`; with apt, `node scripts/programs.ts` fetches it)",
   },
   promtool: {
     onPath: ["promtool"],
     command: "promtool",
     apt: { name: "prometheus", file: "usr/bin/promtool" },
-    cure: "Install Prometheus (`brew install prometheus`; with apt, `node scripts/programs.mjs` fetches it)",
+    cure: "Install Prometheus (`brew install prometheus`; with apt, `node scripts/programs.ts` fetches it)",
   },
   chromium: {
     onPath: ["chromium-headless-shell", "google-chrome", "chromium", "chromium-browser"],
