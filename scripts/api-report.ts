@@ -1,8 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { CompilerState, Extractor, ExtractorConfig } from "@microsoft/api-extractor";
+import {
+  CompilerState,
+  Extractor,
+  ExtractorConfig,
+  ExtractorLogLevel,
+} from "@microsoft/api-extractor";
 import { Failure, main } from "./command.ts";
-import { inRepository, readJson, root } from "./repository.mjs";
+import { inRepository, readManifest, root } from "./repository.mjs";
 
 // Compares the exports of the built packages with the reports in `packages/*/api`. With `--write` it updates the
 // reports.
@@ -19,24 +24,32 @@ const COMPILER_OPTIONS = {
   skipLibCheck: true,
 };
 
-const SILENT = { default: { logLevel: "none" } };
+const SILENT = { default: { logLevel: ExtractorLogLevel.None } };
+
+interface EntryPoint {
+  readonly folder: string;
+  /** The path of its declarations. */
+  readonly types: string;
+  /** The path of its report. */
+  readonly report: string;
+}
 
 /** Returns the published entry points of a package, with the files of their types and their reports. */
-function entryPoints(folder) {
-  const manifest = join(folder, "package.json");
-  if (!existsSync(manifest)) return [];
-  const { private: isPrivate, exports = {} } = readJson(manifest);
+function entryPoints(folder: string): EntryPoint[] {
+  if (!existsSync(join(folder, "package.json"))) return [];
+  const { private: isPrivate, exports = {} } = readManifest(folder);
   if (isPrivate) return [];
-  return Object.entries(exports)
-    .filter(([, conditions]) => conditions.import)
-    .map(([path, conditions]) => ({
+  return Object.entries(exports).flatMap(([path, conditions]) => {
+    if (!conditions.import) return [];
+    return {
       folder,
       types: join(folder, conditions.import.types),
       report: join(folder, "api", `${path === "." ? "index" : path.slice("./".length)}.md`),
-    }));
+    };
+  });
 }
 
-function configure({ folder, types }) {
+function configure({ folder, types }: EntryPoint): ExtractorConfig {
   return ExtractorConfig.prepare({
     packageJsonFullPath: join(folder, "package.json"),
     configObjectFullPath: undefined,
@@ -67,7 +80,7 @@ function configure({ folder, types }) {
 }
 
 /** Writes the report of an entry point's names and types. */
-function reportApi(entry, compilerState) {
+function reportApi(entry: EntryPoint, compilerState: CompilerState): string {
   mkdirSync(temporary, { recursive: true });
   const { succeeded } = Extractor.invoke(configure(entry), {
     compilerState,
@@ -84,12 +97,12 @@ function reportApi(entry, compilerState) {
 }
 
 /** Removes what programs cannot import, except for classes whose methods are inherited by exported ones. */
-function withoutInternals(report) {
+function withoutInternals(report: string): string {
   const declarations = report.split("\n\n").map((text) => text.replace(PROTECTED, ""));
   const exported = declarations.filter((text) => !INTERNAL.test(text) || EXPORT_BELOW.test(text));
   const bases = exported.flatMap((text) => /^export class .* extends (\w+)/m.exec(text)?.[1] ?? []);
   return declarations
-    .filter((text) => exported.includes(text) || bases.includes(INTERNAL.exec(text)?.[1]))
+    .filter((text) => exported.includes(text) || bases.includes(INTERNAL.exec(text)![1]!))
     .join("\n\n");
 }
 
@@ -106,8 +119,8 @@ await main(async () => {
   const entries = folders.flatMap(entryPoints);
   // One program for all, so that the compiler reads its libraries once.
   const additionalEntryPoints = entries.map(({ types }) => types);
-  const compilerState = CompilerState.create(configure(entries[0]), { additionalEntryPoints });
-  const changed = [];
+  const compilerState = CompilerState.create(configure(entries[0]!), { additionalEntryPoints });
+  const changed: string[] = [];
   for (const entry of entries) {
     const { report } = entry;
     const text = reportApi(entry, compilerState);

@@ -12,7 +12,11 @@ export function isRedlatchStale() {
   return !existsSync(STAMP) || readFileSync(STAMP, "utf8") !== hashInputs();
 }
 
-/** Runs a build and records its inputs. A build that is interrupted, or overtaken by an edit, stays stale. */
+/**
+ * Runs a build and records its inputs. A build that is interrupted, or overtaken by an edit, stays stale.
+ *
+ * @param {() => Promise<void>} build
+ */
 export async function recordBuild(build) {
   const hash = hashInputs();
   await build();
@@ -40,7 +44,10 @@ function listInputs() {
   return paths.filter((path) => existsSync(path) && statSync(path).isFile()).sort();
 }
 
+/** @param {string} folder */
 function listTree(folder) {
   if (!existsSync(folder)) return [];
-  return readdirSync(folder, { recursive: true }).map((path) => join(folder, path));
+  return readdirSync(folder, { recursive: true, encoding: "utf8" }).map((path) =>
+    join(folder, path),
+  );
 }

@@ -5,7 +5,7 @@ import { isTurboTask, isWorkspaceInstalled } from "./tools.ts";
 // The root is both the workspace and the package `redlatch`. `pnpm build` builds the workspace, and passes its arguments
 // to turbo. npm and turbo run this script to build only the package.
 
-function buildWorkspace() {
+function buildWorkspace(): Promise<number> {
   if (!isWorkspaceInstalled()) {
     throw new Failure("The workspace is not fully installed. Run `pnpm install` first.");
   }
@@ -15,7 +15,7 @@ function buildWorkspace() {
   return run(process.execPath, args, { cwd: root });
 }
 
-const isPnpm = process.env.npm_config_user_agent?.startsWith("pnpm");
+const isPnpm = process.env["npm_config_user_agent"]?.startsWith("pnpm");
 
 if (isPnpm && !isTurboTask()) await main(buildWorkspace);
 else await import("./prepare.mjs");

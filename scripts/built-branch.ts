@@ -10,20 +10,20 @@ import { readJson, root } from "./repository.mjs";
 const BRANCH = "refs/heads/built";
 
 /** Packs and unpacks the package. Returns its folder. */
-function unpackPackage(folder) {
+function unpackPackage(folder: string): string {
   const options = { cwd: root };
   const archive = output("npm", ["pack", "--silent", "--pack-destination", folder], options).trim();
-  output("tar", ["-xzf", join(folder, archive.split("\n").at(-1)), "-C", folder]);
+  output("tar", ["-xzf", join(folder, archive.split("\n").at(-1)!), "-C", folder]);
   return join(folder, "package");
 }
 
 /** Without scripts, no package manager builds, or asks whether it may. */
-function removeScripts(manifest) {
+function removeScripts(manifest: string): void {
   const { scripts, devDependencies, packageManager, ...rest } = readJson(manifest);
   writeFileSync(manifest, `${JSON.stringify(rest, null, 2)}\n`);
 }
 
-function commitFolder(workTree, index) {
+function commitFolder(workTree: string, index: string): void {
   const [name, email, commit] = output("git", ["log", "-1", "--format=%an%n%ae%n%h"], {
     cwd: root,
   }).split("\n");
@@ -35,7 +35,7 @@ function commitFolder(workTree, index) {
     GIT_COMMITTER_NAME: name,
     GIT_COMMITTER_EMAIL: email,
   };
-  const git = (...args) => output("git", args, { cwd: root, env }).trim();
+  const git = (...args: string[]) => output("git", args, { cwd: root, env }).trim();
   git(`--work-tree=${workTree}`, "add", "--all", "--force", ".");
   const tree = git("write-tree");
   const exists = works("git", ["-C", root, "rev-parse", "--verify", BRANCH]);

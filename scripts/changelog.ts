@@ -4,13 +4,13 @@
 export const STEPS_HEADING = "### Upgrade steps";
 
 /** Splits the text of a changeset into its change and its list of upgrade steps. Either can be empty. */
-export function splitChangeset(text) {
-  const [change, steps = ""] = text.split(/^#+ Upgrade steps\s*$/im);
+export function splitChangeset(text: string): { change: string; steps: string } {
+  const [change = "", steps = ""] = text.split(/^#+ Upgrade steps\s*$/im);
   return { change: change.trim(), steps: steps.trim() };
 }
 
 export default {
-  async getReleaseLine({ summary }) {
+  async getReleaseLine({ summary }: { readonly summary: string }): Promise<string> {
     const { change } = splitChangeset(summary);
     return change && `- ${change.replace(/\n(?=.)/g, "\n  ")}`;
   },

@@ -12,9 +12,9 @@ import { inRepository, root } from "./repository.mjs";
 
 const manifest = createRequire(import.meta.url).resolve("typescript-7/package.json");
 const compiler = join(dirname(manifest), "bin/tsc");
-const compile = (...args) => run(process.execPath, [compiler, ...args]);
+const compile = (...args: string[]) => run(process.execPath, [compiler, ...args]);
 
-async function checkEach(projects) {
+async function checkEach(projects: readonly string[]): Promise<number> {
   for (const project of projects) {
     const code = await compile("--project", project);
     if (code !== 0) return code;
@@ -23,7 +23,7 @@ async function checkEach(projects) {
 }
 
 /** Checks all projects in one process, which reads the declarations that they share only once. */
-async function checkWorkspace() {
+async function checkWorkspace(): Promise<number> {
   const listed = ["ls-files", "--cached", "--others", "--exclude-standard", "*/tsconfig*.json"];
   const files = output("git", listed, { cwd: root }).trim().split("\n");
   const projects = files.map((file) => inRepository(file)).filter(existsSync);

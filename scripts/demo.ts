@@ -9,7 +9,7 @@ import { environmentWithTools, removeNpmInstallation } from "./tools.ts";
 const { bin, devDependencies } = readJson(inRepository("package.json"));
 
 /** Returns whether the build's dependencies are there, whichever package manager has installed them. */
-function isInstalled() {
+function isInstalled(): boolean {
   return Object.entries(devDependencies).every(([name, version]) => {
     const manifest = inRepository("node_modules", name, "package.json");
     return existsSync(manifest) && readJson(manifest).version === version;
@@ -17,14 +17,14 @@ function isInstalled() {
 }
 
 /** Installs only the root's dependencies, and keeps what `npm test` or `pnpm install` has installed. */
-function installWithPnpm() {
+function installWithPnpm(): void {
   const options = { cwd: root, env: environmentWithTools() };
   removeNpmInstallation();
   output("pnpm", ["install", "--frozen-lockfile", "--filter=redlatch"], options);
 }
 
 /** For Windows, where the workspace is not supported. npm is a batch file there, which only a shell can start. */
-function installWithNpm() {
+function installWithNpm(): void {
   output("npm ci --include=dev --ignore-scripts", [], { cwd: root, shell: true });
 }
 

@@ -1,12 +1,28 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
-import { pathToFileURL } from "node:url";
+import { join, relative, sep } from "node:path";
 import { root } from "./repository.mjs";
 import { listPackages } from "./workspace.mjs";
 
 // `pnpm lua` turns the files in each package's `src/lua` into a module with their texts and hashes. The modules are
 // committed, so builds and tests need no loader. ARCHITECTURE.md describes the files.
+
+/** The texts of Lua files, by paths such as `mutex/acquire.lua`. */
+export type LuaFiles = ReadonlyMap<string, string>;
+
+/** Either the path of an included file, or the code between two includes. */
+type Part = { include: string; code?: never } | { code: string; include?: never };
+
+/** Code, and the path of the file that it comes from. */
+interface Piece {
+  readonly path: string;
+  readonly code: string;
+}
+
+interface Constant {
+  readonly name: string;
+  readonly value: string;
+}
 
 export const MODULE_NAME = "scripts.generated.ts";
 
@@ -16,15 +32,17 @@ const CONSTANT = /^local ([A-Z][A-Z_]*) = ([\d.]+|'[^']*')$/;
 const EXPORT = "--- @export";
 
 /** Returns the folder `src/lua` of each package that has one. */
-export const listLuaFolders = () =>
+export const listLuaFolders = (): string[] =>
   listPackages()
     .map((folder) => join(folder, "src/lua"))
     .filter((folder) => existsSync(folder));
 
 /** Reads the Lua files of a folder, by paths such as `mutex/acquire.lua`. */
-export function readLuaFiles(folder) {
-  const paths = readdirSync(folder, { recursive: true }).filter((path) => path.endsWith(".lua"));
-  const files = paths.map((path) => [
+export function readLuaFiles(folder: string): LuaFiles {
+  const paths = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((path) =>
+    path.endsWith(".lua"),
+  );
+  const files = paths.map((path): [string, string] => [
     path.replaceAll(sep, "/"),
     readFileSync(join(folder, path), "utf8"),
   ]);
@@ -35,55 +53,57 @@ export function readLuaFiles(folder) {
  * Splits a file into its code, its includes and its exported constants. Removes comments, which have lines of their
  * own. Replaces constants by their values, which costs the server nothing and keeps them private to their file.
  */
-function parseFile(text) {
+function parseFile(text: string): { parts: Part[]; exported: Constant[] } {
   const lines = text.split(/\r?\n/);
-  const constants = new Map();
-  const exported = [];
-  const parts = [];
+  const constants = new Map<string, string>();
+  const exported: Constant[] = [];
+  const parts: Part[] = [];
   for (const [index, line] of lines.entries()) {
     const [, include] = INCLUDE.exec(line) ?? [];
     const [, name, value] = CONSTANT.exec(line) ?? [];
     if (include) {
       parts.push({ include: `include/${include}.lua` });
-    } else if (name) {
+    } else if (name && value) {
       constants.set(name, value);
       if (lines[index - 1] === EXPORT) exported.push({ name, value });
     } else if (!COMMENT_OR_BLANK.test(line)) {
       // A string is one match, so the words in it stay.
       const code = line.replace(/'[^']*'|\w+/g, (word) => constants.get(word) ?? word);
-      if (parts.at(-1)?.code === undefined) parts.push({ code: "" });
-      parts.at(-1).code += `${code}\n`;
+      const last = parts.at(-1);
+      if (last?.code === undefined) parts.push({ code: `${code}\n` });
+      else last.code += `${code}\n`;
     }
   }
   return { parts, exported };
 }
 
 /** Returns the pieces of code of a file and of its includes, in order. Each file is included only the first time. */
-function listPieces(files, path, seen = new Set()) {
+function listPieces(files: LuaFiles, path: string, seen = new Set<string>()): Piece[] {
   if (seen.has(path)) return [];
   seen.add(path);
-  if (!files.has(path)) throw new Error(`${[...seen][0]} needs ${path}, which does not exist`);
-  const { parts } = parseFile(files.get(path));
+  const text = files.get(path);
+  if (text === undefined) throw new Error(`${[...seen][0]} needs ${path}, which does not exist`);
+  const { parts } = parseFile(text);
   if (isInclude(path) && parts.filter(({ code }) => code).length !== 1) {
     throw new Error(`${path} must have code, and all its includes before that code`);
   }
   return parts.flatMap(({ include, code }) =>
-    include ? listPieces(files, include, seen) : [{ path, code }],
+    include !== undefined ? listPieces(files, include, seen) : [{ path, code }],
   );
 }
 
 /** Returns the text that a server gets for a file. */
-export const expand = (files, path) =>
+export const expand = (files: LuaFiles, path: string): string =>
   listPieces(files, path)
     .map(({ code }) => code)
     .join("");
 
-export const isInclude = (path) => path.startsWith("include/");
+export const isInclude = (path: string): boolean => path.startsWith("include/");
 
 /** `mutex/acquire.lua` becomes `MUTEX_ACQUIRE`. */
-const toName = (path) => path.slice(0, -".lua".length).replace(/\W/g, "_").toUpperCase();
+const toName = (path: string) => path.slice(0, -".lua".length).replace(/\W/g, "_").toUpperCase();
 
-const toLiteral = (code) => `\`${code.replace(/\\|`|\$\{/g, "\\$&")}\``;
+const toLiteral = (code: string) => `\`${code.replace(/\\|`|\$\{/g, "\\$&")}\``;
 
 const MODULE_HEADER = `// Generated by \`pnpm lua\` from the Lua files in this folder. Do not edit it.
 
@@ -93,19 +113,19 @@ type Script = { readonly sha: string; readonly lua: string };
 const script = (sha: string, ...pieces: string[]): Script => ({ sha, lua: pieces.join("") });`;
 
 /** Returns the text of the module for the files of one folder. The code of an include stands in it only once. */
-export function generateModule(files) {
+export function generateModule(files: LuaFiles): string {
   const paths = [...files.keys()];
-  const constants = paths
-    .flatMap((path) => parseFile(files.get(path)).exported)
+  const constants = [...files.values()]
+    .flatMap((text) => parseFile(text).exported)
     .map(({ name, value }) => `export const ${name} = ${value};`);
   const includes = paths
     .filter(isInclude)
-    .map((path) => `const ${toName(path)} = ${toLiteral(listPieces(files, path).at(-1).code)};`);
+    .map((path) => `const ${toName(path)} = ${toLiteral(listPieces(files, path).at(-1)!.code)};`);
   const scripts = paths.filter((path) => !isInclude(path)).map((path) => defineScript(files, path));
   return `${[MODULE_HEADER, ...constants, ...includes, ...scripts].join("\n\n")}\n`;
 }
 
-function defineScript(files, path) {
+function defineScript(files: LuaFiles, path: string): string {
   const sha = createHash("sha1").update(expand(files, path)).digest("hex");
   const pieces = listPieces(files, path).map((piece) =>
     isInclude(piece.path) ? toName(piece.path) : toLiteral(piece.code),
@@ -115,18 +135,18 @@ function defineScript(files, path) {
 }
 
 /** Lists the generated modules that `pnpm lua` would change or create, by their paths in the repository. */
-export function listStaleModules() {
+export function listStaleModules(): string[] {
   return listLuaFolders()
     .filter((folder) => !isUpToDate(folder))
     .map((folder) => relative(root, join(folder, MODULE_NAME)));
 }
 
-function isUpToDate(folder) {
+function isUpToDate(folder: string): boolean {
   const file = join(folder, MODULE_NAME);
   return existsSync(file) && readFileSync(file, "utf8") === generateModule(readLuaFiles(folder));
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(resolve(process.argv[1])).href) {
+if (import.meta.main) {
   for (const folder of listLuaFolders()) {
     const file = join(folder, MODULE_NAME);
     writeFileSync(file, generateModule(readLuaFiles(folder)));

@@ -1,9 +1,10 @@
 import { rmSync } from "node:fs";
-import { relative, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { relative } from "node:path";
 import {
   findProgram,
+  isProgramName,
   PROGRAMS,
+  type ProgramName,
   privateFolder,
   requireProgram,
 } from "../tests/test-servers/src/programs/find-program.ts";
@@ -14,10 +15,10 @@ import { root } from "./repository.mjs";
 // `node scripts/programs.ts [name…]` provides the programs that tests start, by default all of them.
 
 /** Prints each program's path, after fetching a private copy if necessary. Fails with a cure for each missing one. */
-export function ensurePrograms(names = Object.keys(PROGRAMS)) {
-  const failures = [];
+export function ensurePrograms(names: readonly string[] = Object.keys(PROGRAMS)): void {
+  const failures: string[] = [];
   for (const name of names) {
-    if (!Object.hasOwn(PROGRAMS, name)) {
+    if (!isProgramName(name)) {
       throw new Failure(
         `Unknown program ${name}. Choose from ${Object.keys(PROGRAMS).join(", ")}.`,
       );
@@ -26,13 +27,13 @@ export function ensurePrograms(names = Object.keys(PROGRAMS)) {
       if (!findProgram(name)) fetchPrivateCopy(name);
       console.log(`${name}: ${requireProgram(name)}`);
     } catch (error) {
-      failures.push(error.message);
+      failures.push((error as Error).message);
     }
   }
   if (failures.length > 0) throw new Failure(failures.join("\n"));
 }
 
-function fetchPrivateCopy(name) {
+function fetchPrivateCopy(name: ProgramName): void {
   const program = PROGRAMS[name];
   const folder = privateFolder(name);
   const sources = [
@@ -50,12 +51,12 @@ function fetchPrivateCopy(name) {
       return;
     } catch (error) {
       clear();
-      console.error(error.message);
+      console.error((error as Error).message);
     }
   }
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(resolve(process.argv[1])).href) {
+if (import.meta.main) {
   await main(() => {
     const names = process.argv.slice(2);
     ensurePrograms(names.length > 0 ? names : undefined);

@@ -5,7 +5,7 @@ import { inRepository, root } from "./repository.mjs";
 
 // Runs `changeset version`, which can only list changes, and adds the changesets' upgrade steps to the new version.
 
-function readUpgradeSteps() {
+function readUpgradeSteps(): string[] {
   return readdirSync(inRepository(".changeset"))
     .filter((file) => file.endsWith(".md"))
     .sort()
@@ -13,7 +13,7 @@ function readUpgradeSteps() {
     .filter((steps) => steps !== "");
 }
 
-function readStepsOfChangeset(file) {
+function readStepsOfChangeset(file: string): string {
   const { change, steps } = splitChangeset(readFileSync(inRepository(".changeset", file), "utf8"));
   const hasOtherHeading = /^#+ /m.test(change);
   const isList = steps === "" || steps.startsWith("- ");
@@ -25,11 +25,11 @@ function readStepsOfChangeset(file) {
   return steps;
 }
 
-function completeNewestVersion(steps) {
+function completeNewestVersion(steps: readonly string[]): void {
   const path = inRepository("CHANGELOG.md");
   const [title, newest, ...older] = readFileSync(path, "utf8").split(/^(?=## )/m);
   // A formatter would add this empty line. It is turned off, because it would also reformat the older versions.
-  const changes = newest.replace(/\n+/, "\n\n");
+  const changes = newest!.replace(/\n+/, "\n\n");
   const section = steps.length > 0 ? `${STEPS_HEADING}\n\n${steps.join("\n")}\n\n` : "";
   writeFileSync(path, [title, changes, section, ...older].join(""));
 }

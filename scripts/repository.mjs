@@ -5,14 +5,40 @@ import { fileURLToPath } from "node:url";
 /** The root folder of this repository. */
 export const root = fileURLToPath(new URL("..", import.meta.url)).replace(/[\\/]$/, "");
 
-/** Returns the path of a file in the repository. */
+/**
+ * Returns the path of a file in the repository.
+ *
+ * @param {string[]} parts
+ */
 export const inRepository = (...parts) => join(root, ...parts);
 
+/** @param {string} path */
 export const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
+
+/**
+ * The fields of a package.json that the scripts read. An export such as `./package.json` has no conditions.
+ *
+ * @typedef {object} Manifest
+ * @property {string} name
+ * @property {boolean} [private]
+ * @property {Record<string, { import?: ExportedFiles, require?: ExportedFiles }>} [exports]
+ * @property {Record<string, string>} [devDependencies]
+ * @property {Record<string, string>} [peerDependencies]
+ */
+
+/** @typedef {{ types: string, default: string }} ExportedFiles */
+
+/**
+ * @param {string} folder
+ * @returns {Manifest}
+ */
+export const readManifest = (folder) => readJson(join(folder, "package.json"));
 
 /**
  * Returns the address of the repository on the web, or undefined if nothing contains it. CI knows it, and so does the
  * package.json of a release.
+ *
+ * @returns {string | undefined}
  */
 export function repositoryAddress() {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = process.env;

@@ -7,7 +7,7 @@ import { inRepository, readJson, repositoryAddress } from "./repository.mjs";
 // repository of the workflow that publishes, and readers need it for links to files that the package does not contain.
 
 /** Lists the folders of the published packages, from the root. */
-function publishedFolders() {
+function publishedFolders(): string[] {
   const packages = readdirSync(inRepository("packages")).map((name) => `packages/${name}`);
   return [".", ...packages].filter((folder) => {
     const manifest = inRepository(folder, "package.json");
@@ -15,7 +15,7 @@ function publishedFolders() {
   });
 }
 
-function writeAddress(folder, address) {
+function writeAddress(folder: string, address: string): void {
   const path = inRepository(folder, "package.json");
   const manifest = {
     ...readJson(path),
@@ -30,13 +30,16 @@ function writeAddress(folder, address) {
   writeFileSync(path, `${JSON.stringify(manifest, null, 2)}\n`);
 }
 
-function completeLinks(folder, address) {
+function completeLinks(folder: string, address: string): void {
   const path = inRepository(join(folder, "README.md"));
-  const text = readFileSync(path, "utf8").replace(/\]\((?!https?:|#)([^)]+)\)/g, (_, target) => {
-    // The other address is a page around the picture.
-    const view = target.endsWith(".png") ? "raw" : "blob";
-    return `](${address}/${view}/main/${posix.join(folder, target)})`;
-  });
+  const text = readFileSync(path, "utf8").replace(
+    /\]\((?!https?:|#)([^)]+)\)/g,
+    (_, target: string) => {
+      // The other address is a page around the picture.
+      const view = target.endsWith(".png") ? "raw" : "blob";
+      return `](${address}/${view}/main/${posix.join(folder, target)})`;
+    },
+  );
   writeFileSync(path, text);
 }
 

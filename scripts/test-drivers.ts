@@ -11,7 +11,7 @@ import { environmentWithTools } from "./tools.ts";
 
 const ADAPTERS = ["ioredis", "redis", "upstash"];
 /** The peer ranges allow any version, because npm would refuse a project that has an older client for something else. */
-const SUPPORTED = {
+const SUPPORTED: Readonly<Record<string, string>> = {
   ioredis: "^5.0.0 || ^6.0.0",
   redis: "^5.11.0 || ^6.0.0",
   "@upstash/redis": "^1.20.0",
@@ -20,14 +20,24 @@ const SUPPORTED = {
 const SHARED_TESTS = "tests/core-tests/test/adapters";
 const PICK = { newest: -1, oldest: 0 };
 
+interface AdapterManifest {
+  readonly peerDependencies: Record<string, string>;
+  readonly devDependencies: Record<string, string>;
+}
+
 /**
  * Lists the drivers that an adapter is tested with, and the version to install: `[["ioredis5", "npm:ioredis@5.0.0"]]`.
  * There are none if the adapter's tests always include that version.
  */
-function driversToInstall(manifest, pick) {
-  const [driver] = Object.keys(manifest.peerDependencies);
+function driversToInstall(
+  manifest: AdapterManifest,
+  pick: number,
+): [name: string, alias: string][] {
+  const driver = Object.keys(manifest.peerDependencies)[0]!;
   const range = SUPPORTED[driver];
-  const published = JSON.parse(output("npm", ["view", `${driver}@${range}`, "version", "--json"]));
+  const published: string | string[] = JSON.parse(
+    output("npm", ["view", `${driver}@${range}`, "version", "--json"]),
+  );
   const versions = [published].flat().sort(compareVersions);
   const locked = Object.values(manifest.devDependencies);
   return Object.entries(manifest.devDependencies).flatMap(([name, wanted]) => {
@@ -40,12 +50,12 @@ function driversToInstall(manifest, pick) {
   });
 }
 
-function compareVersions(a, b) {
+function compareVersions(a: string, b: string): number {
   return a.localeCompare(b, "en", { numeric: true });
 }
 
 /** Copies the files that git tracks or would track, and links the server programs. */
-function copyCheckout(copy) {
+function copyCheckout(copy: string): void {
   rmSync(copy, { recursive: true, force: true });
   const listed = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
   for (const file of output("git", listed, { cwd: root }).split("\0").filter(Boolean)) {
@@ -57,7 +67,7 @@ function copyCheckout(copy) {
 
 await main(async () => {
   const [which, ...vitestArguments] = process.argv.slice(2);
-  if (!Object.hasOwn(PICK, which ?? "")) {
+  if (which !== "newest" && which !== "oldest") {
     throw new Failure("usage: npm run test:drivers -- newest|oldest [arguments for vitest]");
   }
   const env = environmentWithTools();
@@ -67,7 +77,7 @@ await main(async () => {
   copyCheckout(copy);
   const tested = ADAPTERS.filter((adapter) => {
     const path = join(copy, "packages", adapter, "package.json");
-    const manifest = readJson(path);
+    const manifest: AdapterManifest = readJson(path);
     const drivers = driversToInstall(manifest, PICK[which]);
     for (const [name, version] of drivers)
       console.log(`@redlatch/${adapter}: ${name} is ${version}`);
@@ -89,7 +99,7 @@ await main(async () => {
   output("pnpm", install, { cwd: copy, env });
 
   // vitest runs the files that match any filter, so a filter of the caller has to replace these.
-  const hasFilter = vitestArguments.length > 0 && !vitestArguments[0].startsWith("-");
+  const hasFilter = vitestArguments.length > 0 && !vitestArguments[0]!.startsWith("-");
   const folders = hasFilter ? [] : [...tested.map((name) => `packages/${name}/test`), SHARED_TESTS];
   return run("pnpm", ["exec", "vitest", "run", ...folders, ...vitestArguments], {
     cwd: copy,

@@ -12,7 +12,7 @@ const LOCK = inRepository(".cache/tests.lock");
 const RETRY_MS = 500;
 
 /** Waits until no other package's tests run in this checkout, and holds the lock until this process exits. */
-export async function acquireTestLock() {
+export async function acquireTestLock(): Promise<void> {
   mkdirSync(dirname(LOCK), { recursive: true });
   for (let attempt = 1; !tryAcquire(); attempt++) {
     if (isAbandoned()) rmSync(LOCK, { force: true });
@@ -22,22 +22,23 @@ export async function acquireTestLock() {
   process.once("exit", () => rmSync(LOCK, { force: true }));
 }
 
-function tryAcquire() {
+function tryAcquire(): boolean {
   try {
     symlinkSync(String(process.pid), LOCK);
     return true;
   } catch (error) {
-    if (error.code === "EEXIST") return false;
+    if ((error as NodeJS.ErrnoException).code === "EEXIST") return false;
     throw error;
   }
 }
 
 /** Returns whether the holder was killed. Its ID then belongs to no process, or to another user's. */
-function isAbandoned() {
+function isAbandoned(): boolean {
   try {
     process.kill(Number(readlinkSync(LOCK)), 0);
     return false;
   } catch (error) {
-    return error.code === "ESRCH" || error.code === "EPERM";
+    const { code } = error as NodeJS.ErrnoException;
+    return code === "ESRCH" || code === "EPERM";
   }
 }

@@ -22,10 +22,11 @@ const PROGRAMS_BY_FOLDER = [
   },
 ];
 
-export const isInside = (path, folders) => folders.some((folder) => path.startsWith(folder));
+export const isInside = (path: string, folders: readonly string[]): boolean =>
+  folders.some((folder) => path.startsWith(folder));
 
 /** Lists the programs that these tests start. */
-export function listNeededPrograms(paths) {
+export function listNeededPrograms(paths: readonly string[]): string[] {
   const rows = paths.map((path) =>
     PROGRAMS_BY_FOLDER.find(({ folders }) => isInside(path, folders)),
   );
@@ -33,7 +34,7 @@ export function listNeededPrograms(paths) {
 }
 
 /** Returns whether these tests may import more than `npm test` installs, as those of the apps and the guides do. */
-export function needsWholeWorkspace(paths) {
+export function needsWholeWorkspace(paths: readonly string[]): boolean {
   const installed = ["packages/", "tests/test-servers/", ...IN_VIRTUAL_TIME];
   return paths.some((path) => !isInside(path, installed));
 }

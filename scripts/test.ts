@@ -2,11 +2,18 @@ import { existsSync, rmSync } from "node:fs";
 import { Failure, main, output, run } from "./command.ts";
 import { ensurePrograms } from "./programs.ts";
 import { inRepository, readJson, root } from "./repository.mjs";
-import { limitToFolders, listFiles, listTestFolders, namesFiles } from "./test-choice.ts";
+import {
+  limitToFolders,
+  listFiles,
+  listTestFolders,
+  namesFiles,
+  type Tier,
+} from "./test-choice.ts";
 import { acquireTestLock } from "./test-lock.ts";
 import { listNeededPrograms, needsWholeWorkspace } from "./test-needs.ts";
 import { readReport, reportPath } from "./test-report.ts";
 import {
+  type CommandSettings,
   environmentWithTools,
   isTurboTask,
   isWorkspaceInstalled,
@@ -17,7 +24,9 @@ import { listPackages } from "./workspace.mjs";
 
 // `npm test` (quick), `npm run test:full`, `npm run test:packaging`, `pnpm coverage`, and the script `test` of each
 // package. Further arguments go to vitest. Unlike npm, pnpm also passes on a `--`, after which vitest would ignore them.
-const [command, ...vitestArguments] = process.argv.slice(2).filter((argument) => argument !== "--");
+const [command = "", ...vitestArguments] = process.argv
+  .slice(2)
+  .filter((argument) => argument !== "--");
 
 /** For the command `package`, which starts in the package's folder. */
 const packageTests = listTestFolders(process.cwd());
@@ -36,13 +45,15 @@ const LIBRARY = [
   "--filter=!@redlatch/nestjs",
 ];
 
+type Stages = Readonly<Record<string, () => void | Promise<void>>>;
+
 /** The stages of each command. */
-const COMMANDS = {
+const COMMANDS: Readonly<Record<string, Stages>> = {
   quick: {
     dependencies: () => install(LIBRARY),
     programs: prepareLibraryTests,
     "format and lint": checkFormatAndLint,
-    types: () => pnpm("exec", "node", "scripts/check-types.ts", "tsconfig.sources.json"),
+    types: () => pnpm("exec", "node", "scripts/check-types.ts", "tsconfig.sources.json", "scripts"),
     build: () => pnpm("exec", "node", "scripts/prepare.mjs"),
     tests: runLibraryTests,
   },
@@ -75,39 +86,39 @@ const COMMANDS = {
   },
 };
 
-let environment;
+let environment: NodeJS.ProcessEnv | undefined;
 
-function inRoot(variables) {
+function inRoot(variables: NodeJS.ProcessEnv = {}): CommandSettings {
   environment ??= environmentWithTools();
   return { cwd: root, env: { ...environment, ...variables } };
 }
 
-async function runPnpm(args, variables) {
+async function runPnpm(args: readonly string[], variables: NodeJS.ProcessEnv): Promise<void> {
   const code = await run("pnpm", args, inRoot(variables));
   if (code !== 0) throw new Failure(`exit code ${code}`);
 }
 
-function pnpm(...args) {
+function pnpm(...args: string[]): Promise<void> {
   return runPnpm(args, {});
 }
 
-function inPipe(...options) {
+function inPipe(...options: string[]): string[] {
   return process.stdout.isTTY ? [] : options;
 }
 
-function install(filters) {
+function install(filters: readonly string[]): Promise<void> {
   console.log("Installing npm packages into node_modules, with the pinned pnpm through npx");
   removeNpmInstallation();
   return pnpm("install", "--frozen-lockfile", ...filters, ...inPipe("--loglevel=error"));
 }
 
 /** Even an installation that changes nothing takes longer than the tests of a small package. */
-async function installIfMissing() {
+async function installIfMissing(): Promise<void> {
   if (isWorkspaceInstalled()) return;
   await install(needsWholeWorkspace(packageTests) ? [] : LIBRARY);
 }
 
-async function checkFormatAndLint() {
+async function checkFormatAndLint(): Promise<void> {
   // Without `--colors=off`, biome colours each character in a pipe.
   const args = ["exec", "biome", "ci", "--error-on-warnings", ...inPipe("--colors=off")];
   const code = await run("pnpm", args, inRoot());
@@ -117,12 +128,12 @@ async function checkFormatAndLint() {
   );
 }
 
-function turbo(...args) {
+function turbo(...args: string[]): Promise<void> {
   const quiet = ["--output-logs=errors-only", "--no-update-notifier"];
   return pnpm("exec", "turbo", "run", ...args, ...quiet);
 }
 
-function requireHistory() {
+function requireHistory(): void {
   const reason = "The full tests build the released versions from their commits.";
   if (!existsSync(inRepository(".git"))) throw new Failure(`${reason} Run them in a git clone.`);
   if (output("git", ["rev-parse", "--is-shallow-repository"], { cwd: root }).trim() === "true") {
@@ -131,7 +142,7 @@ function requireHistory() {
 }
 
 /** Provides what the quick tier needs, and what the chosen files of the full tier need beyond that. */
-async function prepareLibraryTests() {
+async function prepareLibraryTests(): Promise<void> {
   ensurePrograms(["redis-server"]);
   if (!(await namesFiles(vitestArguments))) return;
   requireMatch();
@@ -140,35 +151,35 @@ async function prepareLibraryTests() {
   provideNeededPrograms(chosen);
 }
 
-function provideNeededPrograms(tests) {
+function provideNeededPrograms(tests: readonly string[]): void {
   try {
     ensurePrograms(listNeededPrograms(tests));
   } catch (error) {
-    console.warn(`${error.message}\nThe tests that need these programs will fail.`);
+    console.warn(`${(error as Error).message}\nThe tests that need these programs will fail.`);
   }
 }
 
-function requireMatch() {
+function requireMatch(): void {
   const advice = `Only "npm run test:full" finds the tests of apps, runtimes and installations.`;
   try {
     if (listFiles("library", vitestArguments, inRoot()).length > 0) return;
   } catch (error) {
-    if (!error.message.includes("No projects matched")) throw error;
+    if (!(error as Error).message.includes("No projects matched")) throw error;
   }
   throw new Failure(`No test of the library matches "${vitestArguments.join(" ")}". ${advice}`);
 }
 
-async function runLibraryTests(...options) {
+async function runLibraryTests(...options: string[]): Promise<void> {
   const tier = (await namesFiles(vitestArguments)) ? "library" : "quick";
   return runTests(tier, [...options, ...vitestArguments]);
 }
 
-async function runPackageTests() {
+async function runPackageTests(): Promise<void> {
   const tier = (await namesFiles(vitestArguments)) ? "all" : "quick-and-full";
   return runTests(tier, await limitToFolders(packageTests, vitestArguments, inRoot()));
 }
 
-async function runTests(tier, args = vitestArguments) {
+async function runTests(tier: Tier, args = vitestArguments): Promise<void> {
   const reporters = [
     "--reporter=default",
     "--reporter=json",
@@ -183,7 +194,7 @@ async function runTests(tier, args = vitestArguments) {
 }
 
 /** `turbo run test` also runs the root's `npm test`. A run in watch mode would keep the others waiting for ever. */
-function takesTurns() {
+function takesTurns(): boolean {
   const isWatching = vitestArguments.includes("--watch") || vitestArguments.includes("-w");
   return (command === "package" || isTurboTask()) && !isWatching;
 }
@@ -198,8 +209,8 @@ await main(async () => {
   }
   if (takesTurns()) await acquireTestLock();
   rmSync(reportPath(command), { force: true });
-  const times = [];
-  for (const [name, stage] of Object.entries(COMMANDS[command])) {
+  const times: string[] = [];
+  for (const [name, stage] of Object.entries(COMMANDS[command]!)) {
     console.log(`\n── ${name}`);
     const start = performance.now();
     try {

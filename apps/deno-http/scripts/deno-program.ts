@@ -1,11 +1,10 @@
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 
 /** The path of Deno's program in the package for this machine. Undefined if there is none. */
 export const program = findProgram();
 
-function findProgram() {
+function findProgram(): string | undefined {
   const { platform, arch } = process;
   const deno = createRequire(createRequire(import.meta.url).resolve("deno/package.json"));
   for (const name of [`@deno/${platform}-${arch}-glibc`, `@deno/${platform}-${arch}`]) {
@@ -17,4 +16,4 @@ function findProgram() {
 }
 
 // For `pnpm start`. The command in the package is a script that does not forward signals.
-if (process.argv[1] === fileURLToPath(import.meta.url)) console.log(program ?? "deno");
+if (import.meta.main) console.log(program ?? "deno");

@@ -1,7 +1,7 @@
 import type { DefaultTheme } from "vitepress";
 
 /** The search runs in the browser, on an index that is part of the website. */
-export const search: DefaultTheme.Config["search"] = {
+export const search: NonNullable<DefaultTheme.Config["search"]> = {
   provider: "local",
   options: {
     _render(source, env, markdown) {

@@ -1,7 +1,7 @@
 import "../../../test-servers/src/processes/use-sources.ts";
 
 // With this variable, ioredis would print the password.
-delete process.env.DEBUG;
+delete process.env["DEBUG"];
 
 // `pnpm test:service` starts here. Node would resolve a static import before the hook is registered.
 const { main } = await import("./main.ts");

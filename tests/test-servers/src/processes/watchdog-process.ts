@@ -5,9 +5,9 @@ import { createInterface } from "node:readline";
 // ends, even by a crash or SIGKILL. Then it ends the processes that the tests have reported and left running. It uses
 // SIGKILL, because a stopped server reacts to no other signal.
 
-const pids = new Set();
-const directories = new Set();
-const take = {
+const pids = new Set<number>();
+const directories = new Set<string>();
+const take: Readonly<Record<string, (value: string) => void>> = {
   pid: (value) => pids.add(Number(value)),
   "pid-ended": (value) => pids.delete(Number(value)),
   directory: (value) => directories.add(value),

@@ -2,18 +2,45 @@ import { accessSync, constants, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-// Plain JavaScript, because scripts/ uses it before anything is installed.
+// This file must import no package, because scripts/ uses it before anything is installed.
 
 const CACHE = fileURLToPath(new URL("../../../../.cache/programs/", import.meta.url));
 
 const WITH_MICROMAMBA =
   "Install micromamba (https://mamba.readthedocs.io) and run `node scripts/programs.ts`";
 
-/**
- * The programs that tests start. `onPath` lists their names on PATH. `apt` and `conda` name the package of a private
- * copy, and `command` is the program in it. A program that is written in Lua also needs its `luaPackages`.
- */
-export const PROGRAMS = {
+/** `redis-server` is the default server, of any version. `redis-py` is a Python that has this library. */
+export type ProgramName =
+  | "redis-server"
+  | "redis-6"
+  | "redis-8"
+  | "valkey"
+  | "redis-py"
+  | "twemproxy"
+  | "luacheck"
+  | "promtool"
+  | "chromium";
+
+export interface Program {
+  /** Its names on PATH. */
+  readonly onPath?: readonly string[];
+  /** Its name in a private copy. */
+  readonly command?: string;
+  /** The package of a private copy. A program that is written in Lua also needs its `luaPackages`. */
+  readonly apt?: {
+    readonly name: string;
+    readonly file: string;
+    readonly luaPackages?: readonly string[];
+  };
+  /** The package of a private copy from conda-forge. */
+  readonly conda?: string;
+  readonly condaDependencies?: readonly string[];
+  /** Says how to get the program. */
+  readonly cure: string;
+}
+
+/** The programs that tests start. */
+export const PROGRAMS: Readonly<Record<ProgramName, Program>> = {
   "redis-server": {
     onPath: ["redis-server", "valkey-server"],
     command: "redis-server",
@@ -60,27 +87,34 @@ export const PROGRAMS = {
   },
 };
 
+export const isProgramName = (name: string): name is ProgramName => Object.hasOwn(PROGRAMS, name);
+
 /** Returns the folder of a program's private copy. Its name changes with the pinned version. */
-export function privateFolder(name) {
+export function privateFolder(name: ProgramName): string {
   const version = PROGRAMS[name].apt ? undefined : PROGRAMS[name].conda?.split("=")[1];
   return join(CACHE, version ? `${name}@${version}` : name);
 }
 
 /** Looks for a program in its environment variable, on PATH, and among the private copies. */
-export function findProgram(name) {
+export function findProgram(name: ProgramName): string | undefined {
   const declared = process.env[variableName(name)];
   if (declared) {
     if (isProgram(declared)) return declared;
     throw new Error(`${variableName(name)} must name a program, got ${declared}`);
   }
   const { onPath = [], command } = PROGRAMS[name];
-  const folders = (process.env.PATH ?? "").split(delimiter).filter(Boolean);
+  const folders = (process.env["PATH"] ?? "").split(delimiter).filter(Boolean);
   const candidates = onPath.flatMap((file) => folders.map((folder) => join(folder, file)));
   if (command) candidates.push(join(privateFolder(name), "bin", command));
   return candidates.find(isProgram);
 }
 
-export function requireProgram(name) {
+/**
+ * Returns the path of a program that tests start.
+ *
+ * @throws Error if the program is missing. The message says how to get it.
+ */
+export function requireProgram(name: ProgramName): string {
   const path = findProgram(name);
   if (path) return path;
   throw new Error(
@@ -88,11 +122,11 @@ export function requireProgram(name) {
   );
 }
 
-function variableName(name) {
+function variableName(name: ProgramName): string {
   return `REDLATCH_${name.toUpperCase().replaceAll("-", "_")}`;
 }
 
-function isProgram(path) {
+function isProgram(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();
