@@ -7,18 +7,20 @@ import {
   ExtractorLogLevel,
 } from "@microsoft/api-extractor";
 import { Failure, main } from "./command.ts";
-import { inRepository, readManifest, root } from "./repository.mjs";
+import { inRepository, readCompilerOptions, readManifest, root } from "./repository.mjs";
 
 // Compares the exports of the built packages with the reports in `packages/*/api`. With `--write` it updates the
 // reports.
 const writes = process.argv.includes("--write");
 const temporary = inRepository(".cache/api");
 
+const { target, lib } = readCompilerOptions();
+
 const COMPILER_OPTIONS = {
-  target: "ES2022",
+  target,
   module: "NodeNext",
   moduleResolution: "NodeNext",
-  lib: ["ES2023", "DOM", "ESNext.Disposable"],
+  lib: [...lib, "DOM", "ESNext.Disposable"],
   types: [],
   strict: true,
   skipLibCheck: true,

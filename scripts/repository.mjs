@@ -34,6 +34,10 @@ export const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
  */
 export const readManifest = (folder) => readJson(join(folder, "package.json"));
 
+/** Returns the options of the compiler that all packages share, such as `target` and `lib`. */
+export const readCompilerOptions = () =>
+  readJson(inRepository("tsconfig.base.json")).compilerOptions;
+
 /**
  * Returns the address of the repository on the web, or undefined if nothing contains it. CI knows it, and so does the
  * package.json of a release.
