@@ -18,7 +18,12 @@ function loseClient(response) {
   return once(response, "close");
 }
 
-/** Returns how the call ended, and whether its work had started. */
+/**
+ * Returns how the call ended, and whether its work had started.
+ *
+ * @param {AbortSignal} signal
+ * @param {() => Promise<unknown>} work
+ */
 async function lock(signal, work = nextTurn) {
   let stage = "before";
   try {

@@ -19,7 +19,8 @@ export default {
     const options = { clock, ttlMs: TTL_MS, waitMs: 2 * TTL_MS, nodeTimeoutMs: 5_000 };
     const redlock = new Redlock([(await connect({ url })).node], options);
     const events = [];
-    for (const name of ["acquired", "lost", "released"]) redlock.on(name, () => events.push(name));
+    for (const name of /** @type {const} */ (["acquired", "lost", "released"]))
+      redlock.on(name, () => events.push(name));
     redlock.on("acquired", () => {
       skippedMs = TTL_MS;
     });

@@ -37,7 +37,7 @@ function createClient(servers, options) {
     unsubscribe: () => subscriptions.pop()(),
     countMessages: () => heard,
     recordNodeEvents() {
-      for (const name of ["nodeFailed", "nodeRecovered"])
+      for (const name of /** @type {const} */ (["nodeFailed", "nodeRecovered"]))
         redlock.on(name, () => nodeEvents.push(name));
     },
     listNodeEvents: () => nodeEvents,

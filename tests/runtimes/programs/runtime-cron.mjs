@@ -12,7 +12,7 @@ const redlock = new Redlock(
 
 async function start(run) {
   const result = await runScheduled(redlock, "cleanup", run, () => {});
-  console.log(run, result.ran ? "ran" : result.reason);
+  console.log(run, result.ran === true ? "ran" : result.reason);
 }
 
 // The code is the callback from the guide's table of schedulers.

@@ -19,6 +19,6 @@ export default {
     );
     const run = String(Math.floor(controller.scheduledTime / 60_000));
     const result = await runScheduled(redlock, "cleanup", run, () => "ran");
-    results.push(result.ran ? result.value : result.reason);
+    results.push(result.ran === true ? result.value : result.reason);
   },
 };

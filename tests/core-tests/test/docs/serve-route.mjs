@@ -13,4 +13,7 @@ const server = createServer(async (incoming, outgoing) => {
     outgoing.writeHead(500).end(JSON.stringify({ error: String(error) }));
   }
 });
-server.listen(0, "127.0.0.1", () => console.log(server.address().port));
+server.listen(0, "127.0.0.1", () => {
+  const { port } = /** @type {import("node:net").AddressInfo} */ (server.address());
+  console.log(port);
+});

@@ -1,3 +1,4 @@
+// @ts-expect-error The tests write this file from the guide.
 import { fetchNode } from "../own-driver/fetch-node.mjs";
 
 export function connect({ name, rest }) {

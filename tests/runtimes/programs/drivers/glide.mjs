@@ -1,4 +1,5 @@
 import { Logger } from "@valkey/valkey-glide";
+// @ts-expect-error The tests write this file from the guide.
 import { glideNode } from "../own-driver/glide-node.mjs";
 
 // Standard output is only for results.
