@@ -1,10 +1,12 @@
 import type { Options } from "tsup";
 import { writeBundledLicences } from "./scripts/bundled-licences.mjs";
 
-/** The options from which each `tsup.config.ts` in `packages` starts. Each names its `entry`, where knip reads it. */
+/**
+ * The options from which each `tsup.config.ts` in `packages` starts. Each names its `entry`, where knip reads it. tsup
+ * takes the target from the package's `tsconfig.json`.
+ */
 export const base: Options = {
   format: ["esm", "cjs"],
-  target: "es2022",
   // `pnpm check` checks the types. Writing them needs only the smallest library.
   dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
   // The published core does not export this module.

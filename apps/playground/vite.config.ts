@@ -1,5 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
+import tsconfig from "../../tsconfig.base.json" with { type: "json" };
 
 const source = (folder: string): string =>
   fileURLToPath(new URL(`../../packages/${folder}/index.ts`, import.meta.url));
@@ -7,7 +8,10 @@ const source = (folder: string): string =>
 export default defineConfig({
   // The build can be copied into any folder of any site.
   base: "./",
-  build: { target: "es2022", modulePreload: { polyfill: false } },
+  build: {
+    target: tsconfig.compilerOptions.target.toLowerCase(),
+    modulePreload: { polyfill: false },
+  },
   // The sources, so that no package has to be built before.
   resolve: {
     alias: {

@@ -3,6 +3,7 @@ import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import { type BuildOptions, build } from "esbuild";
 import { convertV4MiniflareOptions, Miniflare, type V4MiniflareOptions } from "miniflare";
+import { TARGET } from "../../../tests/language.ts";
 
 const COMPATIBILITY = {
   compatibilityDate: "2026-04-01",
@@ -125,7 +126,7 @@ async function bundleInput(input: Pick<BuildOptions, "entryPoints" | "stdin">): 
     bundle: true,
     write: false,
     format: "esm",
-    target: "es2022",
+    target: TARGET,
     platform: "neutral",
     mainFields: ["module", "main"],
     conditions: ["workerd", "worker", "browser"],

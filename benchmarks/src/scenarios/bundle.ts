@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 import { build, version } from "esbuild";
+import { TARGET } from "../../../tests/language.ts";
 import type { Scenario } from "../scenario.ts";
 import { redisSemaphore } from "../subjects/redis-semaphore.ts";
 import { redlock4 } from "../subjects/redlock-4.ts";
@@ -67,7 +68,7 @@ async function createBundle(code: string, external: string[]): Promise<Uint8Arra
     write: false,
     format: "esm",
     platform: "node",
-    target: "node26",
+    target: TARGET,
     external,
     logLevel: "silent",
   });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { buildSync } from "esbuild";
 import { listModules, toAliases } from "../../../scripts/workspace.mjs";
+import { TARGET } from "../../../tests/language.ts";
 import type { Subject } from "../subject.ts";
 import { createRedlatchSubjects } from "./redlatch.ts";
 
@@ -36,7 +37,7 @@ function build(commit: string): string {
     outfile,
     bundle: true,
     format: "esm",
-    target: "es2022",
+    target: TARGET,
   });
   return outfile;
 }

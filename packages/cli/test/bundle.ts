@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { afterAll } from "vitest";
 import { listModules, toAliases } from "../../../scripts/workspace.mjs";
+import { TARGET } from "../../../tests/language.ts";
 
 const inPackages = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
@@ -23,7 +24,7 @@ buildSync({
   bundle: true,
   format: "esm",
   platform: "node",
-  target: "es2022",
+  target: TARGET,
   banner: {
     js: 'import { createRequire } from "node:module"; const require = createRequire(import.meta.url);',
   },

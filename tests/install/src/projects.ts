@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { editText, type RealServer, type ServerPool, startServers } from "@redlatch/test-servers";
 import ts from "typescript";
 import { afterAll, beforeAll, expect } from "vitest";
+import { TARGET } from "../../language.ts";
 import { readDocument, readProgram } from "./documents.ts";
 import { installNpm } from "./npm-versions.ts";
 import { expectPinnedVersions, pinnedVersions, pinVersion } from "./pinned-versions.ts";
@@ -112,7 +113,7 @@ const builtFiles = (root: string) =>
 /** Writes the TypeScript program as JavaScript. */
 function transpile(project: string): void {
   const program = readFileSync(join(project, "typescript.mts"), "utf8");
-  const compilerOptions = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 };
+  const compilerOptions = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget[TARGET] };
   const { outputText } = ts.transpileModule(program, { compilerOptions });
   writeFileSync(join(project, "typescript.mjs"), outputText);
 }

@@ -1,10 +1,11 @@
 import { join } from "node:path";
 import ts from "typescript";
+import { TARGET } from "../../language.ts";
 import { repository } from "./repository.ts";
 
 const DEFAULTS: ts.CompilerOptions = {
   strict: true,
-  target: ts.ScriptTarget.ES2022,
+  target: ts.ScriptTarget[TARGET],
   module: ts.ModuleKind.NodeNext,
   typeRoots: [join(repository, "node_modules/@types")],
   types: ["node"],

@@ -27,6 +27,7 @@ export function compile(name: string, how: Compilation): { faults: string[]; pro
     strict: true,
     exactOptionalPropertyTypes: true,
     noUncheckedIndexedAccess: true,
+    // Older than our own target, because users' settings may be.
     target: ts.ScriptTarget.ES2022,
     lib: how.lib.map((lib) => `lib.${lib}.d.ts`),
     types: [...how.types],

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
+import { TARGET } from "../../language.ts";
 import { repository } from "./folders.ts";
 
 /** A code block that begins with a file name. */
@@ -15,7 +16,7 @@ export function writeOwnDrivers(folder: string): void {
   const guide = readFileSync(join(repository, "docs/guides/own-driver.md"), "utf8");
   for (const [, name = "", code = ""] of guide.matchAll(NAMED_BLOCK)) {
     const { outputText } = ts.transpileModule(code, {
-      compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022 },
+      compilerOptions: { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget[TARGET] },
     });
     writeFileSync(join(folder, `${name}.ts`), code);
     writeFileSync(join(folder, `${name}.mjs`), outputText);

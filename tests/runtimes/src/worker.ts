@@ -2,6 +2,7 @@ import { builtinModules } from "node:module";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
 import { convertV4MiniflareOptions, Miniflare } from "miniflare";
+import { TARGET } from "../../language.ts";
 import { consumer } from "./folders.ts";
 import type { Said } from "./run-program.ts";
 
@@ -75,7 +76,7 @@ async function bundle(program: string, driver: string, nodejsCompat: boolean): P
     bundle: true,
     write: false,
     format: "esm",
-    target: "es2022",
+    target: TARGET,
     platform: "neutral",
     mainFields: ["module", "main"],
     conditions: ["workerd", "worker", "browser"],

@@ -3,6 +3,7 @@ import { editText } from "@redlatch/test-servers";
 import { memoryNode } from "@redlatch/testing";
 import ts from "typescript";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { TARGET } from "../../../language.ts";
 import { codeIn } from "./run-block.ts";
 
 const FIVE_MINUTES_MS = 300_000;
@@ -27,7 +28,9 @@ function runExample(file: string, scope: Record<string, unknown>, pauseMs: numbe
     [/^(import|declare) .*$/gm, ""],
     ["1_000", String(pauseMs)],
   );
-  const code = ts.transpile(`return (async () => {${body}})()`, { target: ts.ScriptTarget.ES2022 });
+  const code = ts.transpile(`return (async () => {${body}})()`, {
+    target: ts.ScriptTarget[TARGET],
+  });
   return new Function(...Object.keys(scope), code)(...Object.values(scope));
 }
 

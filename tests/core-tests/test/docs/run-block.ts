@@ -4,6 +4,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { build } from "esbuild";
 import ts from "typescript";
 import { listModules, listRedlatchModules, toAliases } from "../../../../scripts/workspace.mjs";
+import { TARGET } from "../../../language.ts";
 import { codeBlocksIn } from "./code-blocks.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
@@ -26,7 +27,7 @@ export async function runBlock<Module>(
   const { outputText } = ts.transpileModule(edit(blockNamed(document, name)), {
     compilerOptions: {
       module: ts.ModuleKind.ESNext,
-      target: ts.ScriptTarget.ES2022,
+      target: ts.ScriptTarget[TARGET],
       experimentalDecorators: true,
       emitDecoratorMetadata: true,
     },
@@ -56,7 +57,7 @@ export async function buildProgram(
     packages: "external",
     format: "esm",
     platform: "node",
-    target: "node26",
+    target: TARGET,
     alias: toAliases([...listModules(), ...listRedlatchModules()]),
   });
   return pathToFileURL(outfile);

@@ -1,4 +1,5 @@
 import ts from "typescript";
+import { LIBRARIES, TARGET } from "../../../language.ts";
 import type { CodeBlock } from "./code-blocks.ts";
 
 /** What a careful user compiles with. */
@@ -6,10 +7,10 @@ const USER_OPTIONS: ts.CompilerOptions = {
   strict: true,
   exactOptionalPropertyTypes: true,
   noUncheckedIndexedAccess: true,
-  target: ts.ScriptTarget.ES2022,
+  target: ts.ScriptTarget[TARGET],
   module: ts.ModuleKind.NodeNext,
   moduleDetection: ts.ModuleDetectionKind.Force,
-  lib: ["lib.es2023.d.ts", "lib.dom.d.ts", "lib.esnext.disposable.d.ts"],
+  lib: LIBRARIES,
   types: ["node"],
   noEmit: true,
   skipLibCheck: true,

@@ -4,6 +4,7 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { inject } from "vitest";
 import { listModules, toAliases } from "../../../../scripts/workspace.mjs";
+import { TARGET } from "../../../language.ts";
 import { extractRelease, repository, type Version } from "./releases.ts";
 
 /** Each method returns a path. Releases are extracted, and programs built, at their first use. */
@@ -71,7 +72,7 @@ function bundle(source: string, alias: Record<string, string>, outfile: string):
     banner: { js: DEFINE_REQUIRE },
     format: "esm",
     platform: "node",
-    target: "node26",
+    target: TARGET,
     logLevel: "error",
     alias,
   });

@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
 import { generateModule, MODULE_NAME } from "../../../../scripts/lua.ts";
+import { TARGET } from "../../../language.ts";
 import { findDefinitions } from "./definitions.ts";
 import {
   type ChangedFile,
@@ -71,7 +72,7 @@ export async function buildPrograms(
       bundle: true,
       format: "esm",
       platform: "node",
-      target: "node26",
+      target: TARGET,
       logLevel: "error",
       alias: {
         "@redlatch/core/internal": sources.path("core/src/internal.ts"),

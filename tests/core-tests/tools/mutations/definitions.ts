@@ -13,7 +13,7 @@ export interface Definition {
 /** Lists everything in a source file that has a name, with its position. A Lua file is one definition. */
 export function findDefinitions(file: string, source: string): Definition[] {
   if (file.endsWith(".lua")) return [{ name: file, file, start: 0, end: source.length }];
-  const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2022);
+  const tree = ts.createSourceFile(file, source, ts.ScriptTarget.Latest);
   const define = (name: string, node: ts.Node): Definition => ({
     name,
     file,
