@@ -26,10 +26,8 @@ async function startWorker(code: string, flags: string[] = []) {
   onTestFinished(() => database.stop());
   const target = await Target.start();
   onTestFinished(() => target[Symbol.asyncDispose]());
-  let finishRequest!: () => void;
-  target.held = new Promise<void>((resolve) => {
-    finishRequest = resolve;
-  });
+  const { promise, resolve: finishRequest } = Promise.withResolvers<void>();
+  target.held = promise;
   const work = `{
     for (let count = 0; count < 2; count++) {
       const { ok } = await fetch("${target.url}", { signal: lease.signal });

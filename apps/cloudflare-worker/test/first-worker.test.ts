@@ -38,10 +38,8 @@ async function startWorker(code: string) {
 async function startSlowWorker() {
   const target = await Target.start();
   onTestFinished(() => target[Symbol.asyncDispose]());
-  let finishWork!: () => void;
-  target.held = new Promise<void>((resolve) => {
-    finishWork = resolve;
-  });
+  const { promise, resolve: finishWork } = Promise.withResolvers<void>();
+  target.held = promise;
   const work = `fetch("${target.url}", { signal: lease.signal }).then(() => "the report")`;
   const started = await startWorker(editText(PRINTED, ['"the report"', work]));
   return { ...started, finishWork, countRuns: () => target.began.length };

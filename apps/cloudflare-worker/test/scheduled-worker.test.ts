@@ -45,10 +45,8 @@ async function startServices({ onTestFinished }: TestContext) {
 
   /** Keeps the target from answering until the returned function is called. */
   function holdWork(): () => void {
-    let finishWork!: () => void;
-    target.held = new Promise<void>((resolve) => {
-      finishWork = resolve;
-    });
+    const { promise, resolve: finishWork } = Promise.withResolvers<void>();
+    target.held = promise;
     return finishWork;
   }
   return { server, database, target, startWorker, holdWork, countRuns: () => target.began.length };

@@ -105,10 +105,8 @@ it("a webhook is processed once, even if several copies arrive at the same time 
 });
 
 it("a webhook is answered as busy, with Retry-After, while a copy is being processed", async () => {
-  let go = () => {};
-  target.held = new Promise<void>((resolve) => {
-    go = resolve;
-  });
+  const { promise, resolve: go } = Promise.withResolvers<void>();
+  target.held = promise;
   const first = workerd.deliver("slow-1");
   await pollUntil("it is being processed", () => calls("slow-1") === 1);
   const copy = await workerd.deliver("slow-1");
@@ -244,10 +242,8 @@ describe("a sender that hangs up", () => {
   });
 
   it("a sender that hangs up during the work does not stop it, and the event is remembered", async () => {
-    let go = () => {};
-    target.held = new Promise<void>((resolve) => {
-      go = resolve;
-    });
+    const { promise, resolve: go } = Promise.withResolvers<void>();
+    target.held = promise;
     await hangUp(
       "left-2",
       pollUntil("it is being processed", () => calls("left-2") === 1),
@@ -260,10 +256,8 @@ describe("a sender that hangs up", () => {
 
   it("a sender that hangs up during work that fails leaves no key", async () => {
     target.status = 500;
-    let go = () => {};
-    target.held = new Promise<void>((resolve) => {
-      go = resolve;
-    });
+    const { promise, resolve: go } = Promise.withResolvers<void>();
+    target.held = promise;
     await hangUp(
       "left-3",
       pollUntil("it is being processed", () => calls("left-3") === 1),

@@ -33,10 +33,7 @@ export async function holdLocks(
 ): Promise<HeldLocks> {
   if (!using) throw new Error("this subject does not extend its locks by itself");
   const heapBeforeBytes = measureHeapBytes();
-  let end = (): void => {};
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
   const hold = (key: string) =>
     new Promise<LossSignal>((resolve, reject) => {
       using(key, (signal) => {

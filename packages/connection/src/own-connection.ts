@@ -61,9 +61,9 @@ export class OwnConnection {
     const cancelTimeout = startBackgroundTimer(clock, OPEN_TIMEOUT_MS, () =>
       this.close(new Error(STILL_CONNECTING)),
     );
-    this.attempt = new Promise<void>((resolve) => {
-      this.#endAttempt = resolve;
-    }).then(cancelTimeout);
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#endAttempt = resolve;
+    this.attempt = promise.then(cancelTimeout);
   }
 
   get isReady(): boolean {

@@ -32,10 +32,8 @@ export class FakeServer implements KnownMaster {
 
   /** Holds back all replies until the returned function is called. It still accepts connections. */
   hang(): () => void {
-    let resume = () => {};
-    this.#resumed = new Promise((resolve) => {
-      resume = resolve;
-    });
+    const { promise, resolve: resume } = Promise.withResolvers<void>();
+    this.#resumed = promise;
     return resume;
   }
 

@@ -172,10 +172,7 @@ it.each(["before", "after"])(
   async (when) => {
     const { client, send } = superviseRefused();
     if (when === "after") await peek(send());
-    let unblock = (_reply: number) => {};
-    const reply = new Promise((resolve) => {
-      unblock = resolve;
-    });
+    const { promise: reply, resolve: unblock } = Promise.withResolvers();
     const sendAsUser = vi.spyOn(client, "send").mockReturnValue(reply);
     for (let count = 0; count < 1_100; count++) send();
     await vi.advanceTimersByTimeAsync(3_000);

@@ -99,10 +99,7 @@ describe.concurrent.each(Object.entries(FAULTS))("after %s", (fault, cause) => {
     const setups = await start(test, 3);
     const clients = setups.map(({ client }) => client);
     const settings = { retryCount: 1, retryDelay: 20, retryJitter: 0 };
-    let finish = (): void => {};
-    const work = new Promise<void>((resolve) => {
-      finish = resolve;
-    });
+    const { promise: work, resolve: finish } = Promise.withResolvers<void>();
     const throwing = () => work.then(() => Promise.reject(new RangeError("no such customer")));
     const run = (side: string, Five: typeof five.ours.default, Four: typeof four.ours) => {
       const redlock = new Five(clients, settings);

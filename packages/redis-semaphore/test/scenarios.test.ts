@@ -514,10 +514,7 @@ describe.each(libraries)("$name", ({ library }) => {
   });
 
   it("without onLockLost, a loss is an unhandled rejection", async () => {
-    let report = (_: unknown): void => {};
-    const rejection = new Promise((resolve) => {
-      report = resolve;
-    });
+    const { promise: rejection, resolve: report } = Promise.withResolvers();
     // Otherwise the test runner would report it.
     const listeners = process.listeners("unhandledRejection");
     process.removeAllListeners("unhandledRejection");

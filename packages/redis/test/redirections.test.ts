@@ -84,10 +84,7 @@ it.each([
   ["requests to update the slots", { minReplicas: 1 }],
 ])("%s do not pile up in a cluster that cannot pass them on", async (_, options) => {
   const { cluster, node } = await createRefusedNode(MOVED, options);
-  let reconnect = (_reply: number) => {};
-  const reply = new Promise((resolve) => {
-    reconnect = resolve;
-  });
+  const { promise: reply, resolve: reconnect } = Promise.withResolvers();
   cluster.answer = () => reply;
   for (let count = 0; count < 1_100; count++) sendScript(node);
   await vi.advanceTimersByTimeAsync(3_000);

@@ -250,10 +250,7 @@ describe.each(packages)("$name", ({ exports, ...differences }) => {
 
   it("a request handler answers 409 while another request has the lock", async () => {
     const redlock = new Redlock(clients, { retryCount: 0 });
-    let finish = (): void => {};
-    const isFinished = new Promise<void>((resolve) => {
-      finish = resolve;
-    });
+    const { promise: isFinished, resolve: finish } = Promise.withResolvers<void>();
     const handle = async (id: string): Promise<number> => {
       try {
         return await redlock.using([`order:${id}`], 10_000, async (signal) => {

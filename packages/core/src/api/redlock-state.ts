@@ -7,7 +7,6 @@ import type { RedisNode } from "../base/redis-node.ts";
 import { resolveOptions, type Settings } from "../base/settings.ts";
 import { checkVersion, VERSION } from "../base/version.ts";
 import { createNodeGroup } from "../nodes/node-group.ts";
-import { createDeferred } from "../runtime/deferred.ts";
 
 /** What a call runs with. */
 export interface OpenedCall {
@@ -63,7 +62,7 @@ export class RedlockState {
   /** A second call waits for the first. */
   close(options: Parameters<typeof closeEngine>[2]): Promise<void> {
     if (!this.#closing) {
-      const [promise, resolve] = createDeferred<void>();
+      const { promise, resolve } = Promise.withResolvers<void>();
       // Set first, because a listener of a `lease.signal` may call this Redlock.
       this.#closing = promise;
       resolve(closeEngine(this.engine, this.settings, options));

@@ -2,7 +2,6 @@ import type { Acquisition } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
 import { atMost, keepProcessAlive } from "../runtime/clock.ts";
-import { createDeferred } from "../runtime/deferred.ts";
 import { describeAcquisition } from "./acquisition.ts";
 import type { NodeGroup } from "./node-group.ts";
 import { chooseList, countOwnLists, findConflict, type StoredList } from "./node-list-overlap.ts";
@@ -107,7 +106,7 @@ export class NodeListCheck {
   /** Lets the calls go on as soon as no answer could refuse them. Slow nodes are still compared after that. */
   #askNodes(settings: Settings, acquisition: Acquisition | undefined): void {
     const { nodes, clock } = this.#nodeGroup;
-    const [comparison, resolve] = createDeferred<void>();
+    const { promise: comparison, resolve } = Promise.withResolvers<void>();
     const decide = (): void => {
       this.#judge(settings);
       if (this.#comparison === comparison) this.#comparison = undefined;

@@ -8,7 +8,6 @@ import {
 } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
-import { createDeferred } from "../runtime/deferred.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import { emitFailure, emitHit, type OnceCall, retrySettings, STORE_TRIES } from "./once-call.ts";
 import type { Finding } from "./shared-rounds.ts";
@@ -91,7 +90,7 @@ async function attemptLast(call: OnceCall): Promise<LeaseState | undefined> {
     wait.end();
   }
   const attempt = acquire(call, settings, true);
-  const [refusal, settle] = createDeferred<RedlockError | undefined>();
+  const { promise: refusal, resolve: settle } = Promise.withResolvers<RedlockError | undefined>();
   attempt.then(
     () => settle(undefined),
     (error) => settle(isRefusal(call, error) ? error : undefined),

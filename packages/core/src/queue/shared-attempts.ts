@@ -1,5 +1,4 @@
 import type { Clock } from "../runtime/clock.ts";
-import { createDeferred } from "../runtime/deferred.ts";
 import type { CreateRefusal } from "./queue-entry.ts";
 
 /** A call relies only on attempts from the last quarter of its wait. An older one may have missed many releases. */
@@ -53,7 +52,7 @@ export class SharedAttempts {
   begin(isLast: boolean): void {
     this.#sentMs ??= this.#clock.monotonicMs();
     if (!isLast || this.#endLastAttempt) return;
-    const [outcome, resolve] = createDeferred<CreateRefusal | undefined>();
+    const { promise: outcome, resolve } = Promise.withResolvers<CreateRefusal | undefined>();
     const last = { sentMs: this.#sentMs, outcome };
     const record = this.#getRecord();
     record.last = last;

@@ -76,10 +76,7 @@ it.concurrent("a lost connection fails no call, although the driver never calls 
   await using pool = await startServers(1);
   const server = pool.servers[0] as RealServer;
   const node = supervisedNode("cache", async (context) => {
-    let onClose = () => {};
-    const closed = new Promise<void>((resolve) => {
-      onClose = resolve;
-    });
+    const { promise: closed, resolve: onClose } = Promise.withResolvers();
     const { send, close } = await openSocket(server.url, { ...context, onClose });
     const failure = () => closed.then(() => Promise.reject(new Error("Broken pipe (os error 32)")));
     return { send: (...args) => Promise.race([send(...args), failure()]), close };

@@ -34,10 +34,10 @@ async function runHolderAndStranger(add: Add): Promise<string[]> {
   const locks = reentrant(new Redlock([memoryNode({ clock })], { clock }));
   const sleep = (ms: number) => new Promise<void>((resolve) => clock.after(ms, resolve));
   const order: string[] = [];
-  let letStrangerIn = () => {};
-  const stranger = new Promise<void>((resolve) => {
-    letStrangerIn = resolve;
-  }).then(() => add(() => locks.using("a", () => void order.push("stranger"))));
+  const { promise: mayEnter, resolve: letStrangerIn } = Promise.withResolvers<void>();
+  const stranger = mayEnter.then(() =>
+    add(() => locks.using("a", () => void order.push("stranger"))),
+  );
   const holder = locks.using("a", async () => {
     add(() => sleep(10));
     letStrangerIn();

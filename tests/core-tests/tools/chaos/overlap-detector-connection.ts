@@ -28,10 +28,7 @@ export async function connectOverlapDetector(
   const waiting = new Map<number, () => void>();
   let ids = 0;
   let stopping = false;
-  let start: () => void;
-  const started = new Promise<void>((resolve) => {
-    start = resolve;
-  });
+  const { promise: started, resolve: start } = Promise.withResolvers<void>();
   onMessage<FromDetector>(socket, (message) => {
     if (message.type === "stop") stopping = true;
     else if (message.type === "start") start();

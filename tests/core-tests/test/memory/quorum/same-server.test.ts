@@ -295,10 +295,7 @@ it("nodes that need more than half their timeout extend a lock at once after an 
 it("a node whose connection fails only after the timeout is compared before its next vote counts", async () => {
   const setup = createSetup(3);
   const lease = await setup.run(setup.redlock({ ttlMs: 4_000 }).acquire("a"));
-  let fail = (_: Error): void => {};
-  const hanging = new Promise((_, reject) => {
-    fail = reject;
-  });
+  const { promise: hanging, reject: fail } = Promise.withResolvers<never>();
   setup.node(1).fault = only("extend", () => hanging);
   await setup.run(lease.extend());
   await setup.clock.advance(1_000);

@@ -23,10 +23,7 @@ export function startWork<Argument = Lease>(
   { onTestFinished }: TestContext,
   call: (work: (held: Argument) => Promise<void>) => Promise<unknown>,
 ): Promise<RunningWork<Argument>> {
-  let end = (): void => {};
-  const ended = new Promise<void>((resolve) => {
-    end = resolve;
-  });
+  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
   onTestFinished(() => end());
   return new Promise((resolve, reject) => {
     const calling = call((held) => {

@@ -238,10 +238,7 @@ it("a lease whose key a late acquisition set again is lost even if it sends anot
 it("a lease with unread replies at its deadline is lost if a key may have been set again and the work of `using` ends just then", async () => {
   const setup = orderedSetup();
   const network = delayThirdNode(setup);
-  let finish = (): void => {};
-  const work = new Promise<void>((resolve) => {
-    finish = resolve;
-  });
+  const { promise: work, resolve: finish } = Promise.withResolvers<void>();
   const using = setup.redlock(TTL).using("a", () => work);
   await setup.clock.settle();
   await loseMajority(setup);
