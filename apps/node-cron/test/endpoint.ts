@@ -36,7 +36,7 @@ export class Endpoint implements AsyncDisposable {
   /** Every tick that was called for, with what became of each of its calls. */
   byTick(): Map<string, Call["state"][]> {
     const ticks = new Map<string, Call["state"][]>();
-    for (const { tick, state } of this.calls) ticks.set(tick, [...(ticks.get(tick) ?? []), state]);
+    for (const { tick, state } of this.calls) ticks.getOrInsert(tick, []).push(state);
     return ticks;
   }
 

@@ -27,11 +27,11 @@ function budget(turns: number): () => boolean {
 /** Each worker has a Redlock of its own over the same nodes. */
 function lockOver(nodeSet = embeddedNodes()): Section {
   const redlocks = new Map<string, Redlock>();
-  const createRedlock = (worker: string): Redlock => {
-    const redlock = redlocks.get(worker) ?? new Redlock(nodeSet.connect(), { nodeTimeoutMs: 50 });
-    redlocks.set(worker, redlock);
-    return redlock;
-  };
+  const createRedlock = (worker: string): Redlock =>
+    redlocks.getOrInsertComputed(
+      worker,
+      () => new Redlock(nodeSet.connect(), { nodeTimeoutMs: 50 }),
+    );
   return lockedSection(createRedlock, "race", 30_000);
 }
 

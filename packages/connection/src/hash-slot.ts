@@ -78,8 +78,7 @@ function createSearch(digits: number): (slot: number) => string {
     while (!numbers.has(slot)) {
       const number = `${next}`.padStart(digits, "0");
       next++;
-      const found = computeHashSlot(number);
-      if (!numbers.has(found)) numbers.set(found, number);
+      numbers.getOrInsert(computeHashSlot(number), number);
     }
     return numbers.get(slot) as string;
   };

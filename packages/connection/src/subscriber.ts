@@ -152,9 +152,7 @@ export class Subscriber {
   }
 
   #addListener(channel: string, listener: () => void): void {
-    const listeners = this.#channels.get(channel) ?? new Set();
-    listeners.add(listener);
-    this.#channels.set(channel, listeners);
+    this.#channels.getOrInsertComputed(channel, () => new Set()).add(listener);
   }
 
   #removeListener(channel: string, listener: () => void): void {

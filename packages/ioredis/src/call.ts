@@ -8,6 +8,6 @@ const lowerCase = new Map<string, string>();
  * ioredis looks it up in several tables, and a new string has to be hashed for that.
  */
 export function call(driver: Driver, [name, ...args]: Command): Promise<unknown> {
-  if (!lowerCase.has(name)) lowerCase.set(name, name.toLowerCase());
-  return driver.call(lowerCase.get(name) as string, ...args);
+  const cached = lowerCase.getOrInsertComputed(name, () => name.toLowerCase());
+  return driver.call(cached, ...args);
 }

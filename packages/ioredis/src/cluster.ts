@@ -11,10 +11,8 @@ export function routeCluster(
   cluster: Driver,
 ): Pick<Connection, "send" | "findMaster" | "findAddress" | "subscribe" | "unsubscribe"> {
   const masters = new WeakMap<Driver, KnownMaster>();
-  const getMaster = (node: Driver): KnownMaster => {
-    if (!masters.has(node)) masters.set(node, followMaster(node));
-    return masters.get(node) as KnownMaster;
-  };
+  const getMaster = (node: Driver): KnownMaster =>
+    masters.getOrInsertComputed(node, () => followMaster(node));
   const findAddress = (key: string): string | undefined => {
     const slot = computeHashSlot((cluster.options.keyPrefix ?? "") + key);
     return cluster.slots?.[slot]?.[0];

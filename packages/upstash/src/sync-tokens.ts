@@ -18,9 +18,7 @@ export interface SentRequest {
 const byClient = new WeakMap<HttpClient, SyncTokens>();
 
 export function getSyncTokens(http: HttpClient): SyncTokens {
-  const syncTokens = byClient.get(http) ?? new SyncTokens(http);
-  byClient.set(http, syncTokens);
-  return syncTokens;
+  return byClient.getOrInsertComputed(http, () => new SyncTokens(http));
 }
 
 /**

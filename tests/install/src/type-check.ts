@@ -22,8 +22,7 @@ function createHost(options: ts.CompilerOptions): ts.CompilerHost {
     getSourceFile(path, ...rest) {
       if (!path.startsWith(join(repository, "node_modules")))
         return host.getSourceFile(path, ...rest);
-      if (!libraries.has(path)) libraries.set(path, host.getSourceFile(path, ...rest));
-      return libraries.get(path);
+      return libraries.getOrInsertComputed(path, () => host.getSourceFile(path, ...rest));
     },
   };
 }

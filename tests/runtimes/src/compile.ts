@@ -63,8 +63,7 @@ function parse(
   host: ts.CompilerHost,
 ): ts.SourceFile | undefined {
   const key = `${file} ${JSON.stringify(language)}`;
-  if (!parsed.has(key)) parsed.set(key, host.getSourceFile(file, language));
-  return parsed.get(key);
+  return parsed.getOrInsertComputed(key, () => host.getSourceFile(file, language));
 }
 
 /** Returns what an editor shows for an import of the program: its type and documentation. */

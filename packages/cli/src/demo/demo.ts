@@ -193,9 +193,7 @@ class Stage {
   }
 
   #createRedlock(worker: string): Redlock {
-    const redlock = this.#redlocks.get(worker) ?? this.#newRedlock();
-    this.#redlocks.set(worker, redlock);
-    return redlock;
+    return this.#redlocks.getOrInsertComputed(worker, () => this.#newRedlock());
   }
 
   #newRedlock(): Redlock {

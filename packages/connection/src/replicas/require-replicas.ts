@@ -25,16 +25,20 @@ function awaitReplicas(
   let lastUsed: Acknowledgements | undefined;
   const sendTo = (master: Master, script: Command, key: string): Promise<unknown> => {
     if (!isVote(script)) return master.send(script, key);
-    lastUsed = byMaster.get(master) ?? new Acknowledgements(master, replication, keyPrefix);
-    byMaster.set(master, lastUsed);
+    lastUsed = byMaster.getOrInsertComputed(
+      master,
+      () => new Acknowledgements(master, replication, keyPrefix),
+    );
     return lastUsed.send(script, key);
   };
   const replicated = new WeakMap<Master, KnownMaster>();
   const findMaster = (key: string): KnownMaster | undefined => {
     const master = connection.findMaster?.(key);
-    if (master && !replicated.has(master))
-      replicated.set(master, { ...master, send: (script, key) => sendTo(master, script, key) });
-    return master && replicated.get(master);
+    if (!master) return undefined;
+    return replicated.getOrInsertComputed(master, () => ({
+      ...master,
+      send: (script, key) => sendTo(master, script, key),
+    }));
   };
   return {
     ...(connection.findMaster && {

@@ -89,9 +89,11 @@ export class KnownServers {
 
   /** Adds a connection to the history of its address, and returns that. */
   add(address: string | undefined, contact: Contact): ServerHistory {
-    const history = this.#histories.get(address) ?? new ServerHistory(address, this.clock);
+    const history = this.#histories.getOrInsertComputed(
+      address,
+      () => new ServerHistory(address, this.clock),
+    );
     history.add(contact);
-    this.#histories.set(address, history);
     for (const other of this.#listOthers(history)) if (other.isOver) this.#delete(other);
     return history;
   }

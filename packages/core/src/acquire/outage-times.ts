@@ -115,8 +115,7 @@ export class OutageWatch {
     this.#histories = histories;
     this.#startMs = startMs;
     this.#watched = resources.map((resource) => {
-      const history = histories.get(resource) ?? new History();
-      histories.set(resource, history);
+      const history = histories.getOrInsertComputed(resource, () => new History());
       history.watchers++;
       return { resource, history, firstSpan: history.span };
     });

@@ -127,8 +127,7 @@ export class Events<All = RedlockEvents> {
       const hint = similar ? `did you mean "${similar}"?` : `there are ${this.#names.join(", ")}`;
       console.warn(`[redlatch] there is no event "${String(name)}": ${hint}`);
     }
-    const listeners = this.#listeners.get(name) ?? new Set();
-    this.#listeners.set(name, listeners);
+    const listeners = this.#listeners.getOrInsertComputed(name, () => new Set());
     // A function of our own, so that the same listener added twice is two subscriptions.
     const subscription: Listener<All[Name]> = (event) => listener(event);
     listeners.add(subscription);

@@ -57,8 +57,6 @@ export class KnownScripts {
 const knownByClock = new WeakMap<Clock, Map<string, KnownScripts>>();
 
 export function getKnownScripts({ name }: RedisNode, clock: Clock): KnownScripts {
-  const knownByName = knownByClock.get(clock) ?? new Map<string, KnownScripts>();
-  const known = knownByName.get(name) ?? new KnownScripts(clock);
-  knownByClock.set(clock, knownByName.set(name, known));
-  return known;
+  const knownByName = knownByClock.getOrInsertComputed(clock, () => new Map());
+  return knownByName.getOrInsertComputed(name, () => new KnownScripts(clock));
 }

@@ -23,10 +23,8 @@ interface Texts {
 const textsByNode = new WeakMap<RedisNode, Map<string, Texts>>();
 
 function getTexts(node: RedisNode, { sha }: Script): Texts {
-  const byHash = textsByNode.get(node) ?? new Map<string, Texts>();
-  const texts = byHash.get(sha) ?? { inFlight: 0, hashesBehind: 0 };
-  textsByNode.set(node, byHash.set(sha, texts));
-  return texts;
+  const byHash = textsByNode.getOrInsertComputed(node, () => new Map());
+  return byHash.getOrInsertComputed(sha, () => ({ inFlight: 0, hashesBehind: 0 }));
 }
 
 /** Notes that a command brings the text of a script to a node, until that command is answered or fails. */

@@ -44,10 +44,12 @@ export class Records {
   }
 
   add(node: string, record: ResultRecord): void {
-    const known = this.#byToken.get(record.token) ?? { record, nodes: new Set() };
+    const known = this.#byToken.getOrInsertComputed(record.token, () => ({
+      record,
+      nodes: new Set(),
+    }));
     if (record.untilMs < known.record.untilMs) known.record = record;
     known.nodes.add(node);
-    this.#byToken.set(record.token, known);
     const { agreed } = this;
     if (agreed) this.onAgreed?.(agreed);
   }

@@ -56,8 +56,7 @@ export class SharedRounds {
     engine.onceGroups ??= new Map();
     this.#groups = engine.onceGroups;
     this.#name = name;
-    this.#group = this.#groups.get(name) ?? { running: 0, begun: 0 };
-    this.#groups.set(name, this.#group);
+    this.#group = this.#groups.getOrInsertComputed(name, () => ({ running: 0, begun: 0 }));
     this.#group.slowCommandTimer ??= new SlowCommandTimer(engine);
     this.slowCommandTimer = this.#group.slowCommandTimer;
     this.#group.running++;

@@ -15,9 +15,7 @@ export class HeavyCalls {
 
   add(entry: QueueEntry): void {
     const weight = getWeight(entry.primitive);
-    const group = this.#byWeight.get(weight) ?? new Set();
-    group.add(entry);
-    this.#byWeight.set(weight, group);
+    this.#byWeight.getOrInsertComputed(weight, () => new Set()).add(entry);
   }
 
   /** Returns whether the call was there. */

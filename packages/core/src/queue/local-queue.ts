@@ -281,11 +281,6 @@ export class LocalQueue {
 
   /** The queue with this name. It is created for `entry` if there is none. */
   #queue(name: string, { primitive }: QueueEntry): ResourceQueue {
-    let queue = this.#queues.get(name);
-    if (!queue) {
-      queue = new ResourceQueue(primitive.capacity);
-      this.#queues.set(name, queue);
-    }
-    return queue;
+    return this.#queues.getOrInsertComputed(name, () => new ResourceQueue(primitive.capacity));
   }
 }

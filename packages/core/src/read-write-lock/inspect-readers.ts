@@ -35,7 +35,7 @@ export async function inspectReaders(
     if (first !== "readers") return parseVote(node, reply, ownValue);
     for (const reader of readers) {
       const value = reader.slice(reader.indexOf(" ") + 1);
-      found.set(value, [...(found.get(value) ?? []), Number.parseInt(reader, 10)]);
+      found.getOrInsert(value, []).push(Number.parseInt(reader, 10));
     }
     return { node, outcome: "granted" };
   };

@@ -40,8 +40,7 @@ export class Limit implements CurrentLimit {
 
   /** Notes a call for as long as it is in the queue. */
   add(queue: LocalQueue, entry: QueueEntry, interrupt: Interrupt): void {
-    const calls: Calls = this.#calls.get(queue) ?? new Map();
-    this.#calls.set(queue, calls);
+    const calls: Calls = this.#calls.getOrInsertComputed(queue, () => new Map());
     calls.set(entry, interrupt);
     entry.onLeave = () => {
       this.#attempted.delete(interrupt);

@@ -58,13 +58,12 @@ export class Subscriptions {
 
   /** Calls `listener` at each message, and at the first confirmation, as one may have been missed before it. */
   add(channel: string, listener: () => void): void {
-    const subscription: Subscription = this.#subscriptions.get(channel) ?? {
+    const subscription: Subscription = this.#subscriptions.getOrInsertComputed(channel, () => ({
       channel,
       listeners: new Set(),
       ends: [],
       unheard: 0,
-    };
-    this.#subscriptions.set(channel, subscription);
+    }));
     this.#cancelEnd(subscription);
     subscription.unheard = 0;
     subscription.listeners.add(listener);

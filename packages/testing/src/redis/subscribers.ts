@@ -8,8 +8,8 @@ export class Subscribers {
   add(channel: string, listener: MessageListener): () => void {
     // A new object for each subscription, so that a listener that subscribes twice is called twice.
     const subscription = { listener };
-    const subscriptions = this.#channels.get(channel) ?? new Set();
-    this.#channels.set(channel, subscriptions.add(subscription));
+    const subscriptions = this.#channels.getOrInsertComputed(channel, () => new Set());
+    subscriptions.add(subscription);
     return () => {
       subscriptions.delete(subscription);
       if (subscriptions.size === 0 && this.#channels.get(channel) === subscriptions) {

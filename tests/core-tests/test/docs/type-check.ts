@@ -77,8 +77,7 @@ function createHost(
     getSourceFile(path, language, ...rest) {
       const block = modules.get(path);
       if (block) return ts.createSourceFile(path, block.code, language);
-      if (!parsed.has(path)) parsed.set(path, getSourceFile(path, language, ...rest));
-      return parsed.get(path);
+      return parsed.getOrInsertComputed(path, () => getSourceFile(path, language, ...rest));
     },
   };
 }

@@ -204,9 +204,7 @@ class Executor {
 
   run(kind: Kind, client: number, fence: number, node: Node): { node: Node; vote: Vote } {
     const key = [kind, client, fence, node.holder, node.fence].join();
-    const known = this.#known.get(key) ?? this.#execute(kind, client, fence, node);
-    this.#known.set(key, known);
-    return known;
+    return this.#known.getOrInsertComputed(key, () => this.#execute(kind, client, fence, node));
   }
 
   #execute(kind: Kind, client: number, fence: number, before: Node): { node: Node; vote: Vote } {

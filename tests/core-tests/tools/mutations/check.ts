@@ -76,9 +76,7 @@ function shareRuns(pool: WorkerPool): RunAsItIs {
   return (seed, { world, conditions }) => {
     const job = { ...AS_IT_IS, seeds: [seed], world, conditions };
     const name = JSON.stringify(job);
-    const run = runs.get(name) ?? pool.run(job);
-    runs.set(name, run);
-    return run;
+    return runs.getOrInsertComputed(name, () => pool.run(job));
   };
 }
 

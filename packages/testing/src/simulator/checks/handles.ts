@@ -78,5 +78,5 @@ export class Handles {
 }
 
 function addTo<Value>(sets: Map<Attempt, Set<Value>>, attempt: Attempt, value: Value): void {
-  sets.set(attempt, (sets.get(attempt) ?? new Set<Value>()).add(value));
+  sets.getOrInsertComputed(attempt, () => new Set()).add(value);
 }

@@ -25,9 +25,7 @@ const known = new WeakMap<RedlockClass, Promise<Scripts>>();
 
 /** Uses a build once, to find out which script has which purpose. */
 export function recordScripts(Redlock: RedlockClass): Promise<Scripts> {
-  const scripts = known.get(Redlock) ?? learn(Redlock);
-  known.set(Redlock, scripts);
-  return scripts;
+  return known.getOrInsertComputed(Redlock, () => learn(Redlock));
 }
 
 /** Uses a build once in every way. Each script gets the purpose of the step in which it is first sent. */
@@ -41,7 +39,7 @@ async function learn(Redlock: RedlockClass): Promise<Scripts> {
       if (command[0] !== "EVAL") throw new Error("NOSCRIPT");
       const text = command[1] as string;
       if (kind === "other") examining.add(text);
-      if (!kinds.has(text)) kinds.set(text, kind);
+      kinds.getOrInsert(text, kind);
       return memory.execute(command);
     },
   });

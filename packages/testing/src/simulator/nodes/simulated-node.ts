@@ -82,8 +82,8 @@ export class SimulatedNode {
 
   /** Calls `told` for each message on a channel, until it returns false. The node has to be up. */
   subscribe(channel: string, told: () => boolean): () => void {
-    const subscribers = this.#subscribers.get(channel) ?? new Set();
-    this.#subscribers.set(channel, subscribers.add(told));
+    const subscribers = this.#subscribers.getOrInsertComputed(channel, () => new Set());
+    subscribers.add(told);
     return () => subscribers.delete(told);
   }
 

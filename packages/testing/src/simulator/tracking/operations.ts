@@ -96,11 +96,7 @@ export class Operations {
       isSettled: false,
     };
     this.#open.add(operation);
-    if (kind === "acquire") {
-      const queue = this.#queues.get(process);
-      if (queue) queue.push(operation);
-      else this.#queues.set(process, [operation]);
-    }
+    if (kind === "acquire") this.#queues.getOrInsert(process, []).push(operation);
     return operation;
   }
 

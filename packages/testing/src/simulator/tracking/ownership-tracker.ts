@@ -210,7 +210,5 @@ export class OwnershipTracker {
 const NONE: ReadonlySet<Belief> = new Set();
 
 function getOrCreateSet<Key>(sets: Map<Key, Set<Belief>>, key: Key): Set<Belief> {
-  const set = sets.get(key) ?? new Set();
-  sets.set(key, set);
-  return set;
+  return sets.getOrInsertComputed(key, () => new Set());
 }

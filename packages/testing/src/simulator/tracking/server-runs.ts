@@ -16,8 +16,7 @@ export class ServerRuns {
     const run = this.#executedBy.get(message);
     if (run === undefined || !mayHaveKeys(withoutLine(reply), message.token)) return;
     const name = nameKeys(message.from, message.token);
-    const runs = this.#grantedBy.get(name) ?? new Map<SimulatedNode, number>();
-    this.#grantedBy.set(name, runs);
+    const runs = this.#grantedBy.getOrInsertComputed(name, () => new Map<SimulatedNode, number>());
     // The replies to other scripts are not known well enough to show that a later run has the keys.
     const isCertain = message.upkeep !== undefined && isGrant(reply);
     if (isCertain || !runs.has(node)) runs.set(node, run);

@@ -164,7 +164,7 @@ it("the events of one call have the same `resources` object, and those of anothe
   for (const name of names)
     redlock.on<keyof RedlockEvents>(name, (event) => {
       const { resources } = event as RedlockEvents[typeof name];
-      calls.set(resources, [...(calls.get(resources) ?? []), name]);
+      calls.getOrInsert(resources, []).push(name);
     });
   setup.occupy([0, 1, 2], 50);
   const lease = await setup.run(redlock.acquire("a"));
@@ -193,7 +193,7 @@ it("every call ends with either `acquired` or `refused`, whenever it is aborted,
   const setup = createSetup(3);
   const endings = new Map<readonly string[], string[]>();
   const note = (name: string) => (event: { readonly resources: readonly string[] }) => {
-    endings.set(event.resources, [...(endings.get(event.resources) ?? []), name]);
+    endings.getOrInsert(event.resources, []).push(name);
   };
   const redlocks = [setup.redlock(), setup.redlock()];
   for (const redlock of redlocks)

@@ -73,13 +73,11 @@ export class FunctionScope {
     if (origin.kind === "local") {
       this.notes.captured.add(origin.id);
     }
-    const known = this.#upvalues.get(name) ?? new Map<Local | Upvalue, Upvalue>();
-    this.#upvalues.set(name, known);
-    const upvalue = known.get(origin) ?? { kind: "upvalue", index: this.origins.length };
-    if (!known.has(origin)) {
-      known.set(origin, upvalue);
+    const known = this.#upvalues.getOrInsertComputed(name, () => new Map());
+    return known.getOrInsertComputed(origin, () => {
+      const index = this.origins.length;
       this.origins.push(origin);
-    }
-    return upvalue;
+      return { kind: "upvalue", index };
+    });
   }
 }
