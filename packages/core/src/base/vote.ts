@@ -77,7 +77,7 @@ export const receivedVotes = (ballot: Readonly<VotesByNode>): readonly Vote[] =>
  * the character that nodes store for it.
  */
 export const keyValue = (token: string, owner: string | undefined): string =>
-  owner === undefined ? token : `${token}:${owner.replace(/\p{Cs}/gu, "\ufffd")}`;
+  owner === undefined ? token : `${token}:${owner.toWellFormed()}`;
 
 /** What a node says about its line of waiters. */
 export interface LineStatus {

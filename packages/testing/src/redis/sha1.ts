@@ -1,8 +1,7 @@
 import { sha1 } from "@noble/hashes/legacy.js";
-import { bytesToHex } from "@noble/hashes/utils.js";
 import { toBytes } from "./bytes.ts";
 
 /** Returns the SHA-1 of a byte string in lower-case hex. EVAL is synchronous, and the digest of Web Crypto is not. */
 export function sha1Hex(bytes: string): string {
-  return bytesToHex(sha1(toBytes(bytes)));
+  return sha1(toBytes(bytes)).toHex();
 }
