@@ -8,8 +8,6 @@ const METAVARIABLE = /^\$[a-z]\w*$/i;
 /** The parts of an anchor: names, metavariables, strings and single characters. White space only separates them. */
 const PARTS = /\$?\w+|'[^'\n]*'|"[^"\n]*"|\S/g;
 
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/-]/g, "\\$&");
-
 /**
  * Turns an anchor into a regular expression. `$name` matches any name, and the same one if it is repeated. Everything
  * else has to match exactly, except for white space.
@@ -25,7 +23,7 @@ export function toPattern(anchor: string): RegExp {
     }
     if (/^\w+$/.test(part)) return `\\b${part}\\b`;
     // A list over several lines ends with a comma.
-    return /^[)\]}]$/.test(part) ? `(?:,\\s*)?${escaped(part)}` : escaped(part);
+    return /^[)\]}]$/.test(part) ? `(?:,\\s*)?${RegExp.escape(part)}` : RegExp.escape(part);
   });
   return new RegExp(parts.join("\\s*"), "g");
 }

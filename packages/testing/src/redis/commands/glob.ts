@@ -5,10 +5,10 @@ export function globExpression(pattern: string): RegExp {
   const source = pattern.replace(
     /\\([\s\S])|\[(\^?)((?:\\[\s\S]|[^\]\\])*)\]?|([\s\S])/g,
     (_, escaped: string | undefined, not: string, set: string | undefined, char: string) => {
-      if (escaped !== undefined) return literal(escaped);
+      if (escaped !== undefined) return RegExp.escape(escaped);
       if (set !== undefined) return characterClass(not, set);
       if (char === "*") return STAR;
-      return char === "?" ? "[\\s\\S]" : literal(char);
+      return char === "?" ? "[\\s\\S]" : RegExp.escape(char);
     },
   );
   const [start, ...parts] = source.split(STAR);
@@ -23,15 +23,13 @@ function characterClass(not: string, set: string): string {
   const members = set.replace(
     /\\([\s\S])|([\s\S])-([\s\S])|([\s\S])/g,
     (_, escaped, from, to, one) => {
-      if (from === undefined) return literal(escaped ?? one);
+      if (from === undefined) return RegExp.escape(escaped ?? one);
       // Redis accepts the ends of a range in any order.
-      return from <= to ? `${literal(from)}-${literal(to)}` : `${literal(to)}-${literal(from)}`;
+      return from <= to
+        ? `${RegExp.escape(from)}-${RegExp.escape(to)}`
+        : `${RegExp.escape(to)}-${RegExp.escape(from)}`;
     },
   );
   // As in JavaScript, an empty class matches nothing, and its negation matches everything.
   return `[${not}${members}]`;
-}
-
-function literal(char: string): string {
-  return char.replace(/[\\^$.*+?()[\]{}|/-]/, "\\$&");
 }
