@@ -224,9 +224,6 @@ importers:
       luaparse:
         specifier: 0.3.1
         version: 0.3.1
-      picocolors:
-        specifier: 1.1.1
-        version: 1.1.1
       rollup:
         specifier: 4.71.1
         version: 4.71.1
@@ -440,9 +437,6 @@ importers:
       log-update:
         specifier: ^8.0.0
         version: 8.0.0
-      picocolors:
-        specifier: ^1.1.1
-        version: 1.1.1
     devDependencies:
       '@exodus/bytes':
         specifier: ^1.16.0

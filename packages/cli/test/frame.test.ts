@@ -1,6 +1,6 @@
-import pc from "picocolors";
 import { expect, it } from "vitest";
 import type { Observation } from "../src/demo/observer.ts";
+import { createColors } from "../src/demo/view/colors.ts";
 import { frameText } from "../src/demo/view/frame.ts";
 import type { Scene } from "../src/demo/view/view.ts";
 
@@ -32,7 +32,7 @@ const scene: Scene = {
 };
 
 it("a frame shows nodes, lock, workers and counter", () => {
-  const lines = frameText(scene, pc.createColors(false)).split("\n");
+  const lines = frameText(scene, createColors(false)).split("\n");
   expect(lines.map((line) => line.trimEnd()).join("\n")).toMatchInlineSnapshot(`
     "
     With the lock  7.4 s of about 18 s
@@ -53,8 +53,8 @@ it("a frame shows nodes, lock, workers and counter", () => {
 });
 
 it("a frame keeps its width in colour", () => {
-  const plain = frameText(scene, pc.createColors(false));
-  const coloured = frameText(scene, pc.createColors(true));
+  const plain = frameText(scene, createColors(false));
+  const coloured = frameText(scene, createColors(true));
   expect(coloured).not.toBe(plain);
   expect(coloured.replace(/\u001b\[\d+m/g, "")).toBe(plain);
 });
@@ -62,7 +62,7 @@ it("a frame keeps its width in colour", () => {
 it("a frame shows lost updates, and says if too few nodes answer", () => {
   const race = { ...scene.race, counter: 10, lostUpdates: 6 };
   const unreachable: Observation = { verdict: "unreachable", nodes: observation.nodes };
-  const text = frameText({ ...scene, race, observation: unreachable }, pc.createColors(false));
+  const text = frameText({ ...scene, race, observation: unreachable }, createColors(false));
   expect(text).toContain("lock: too few nodes answer, a quorum is 3");
   expect(text).toContain("lost updates: 6");
 });

@@ -1,8 +1,8 @@
-import pc from "picocolors";
 import { expect, it } from "vitest";
 import { type Proof, proofHolds, proofText, type RaceResult } from "../src/demo/proof.ts";
+import { createColors } from "../src/demo/view/colors.ts";
 
-const plain = pc.createColors(false);
+const plain = createColors(false);
 
 function createProof(locked: Partial<RaceResult>, leftBehind: readonly string[] = []): Proof {
   const rest = { mostInside: 1, longestWaitMs: 1_234.5, leasesLost: 0, tokensOutOfOrder: 0 };

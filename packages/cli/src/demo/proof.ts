@@ -1,6 +1,6 @@
+import type { Colors } from "./view/colors.ts";
 import { tableText } from "./view/table.ts";
 import { msText } from "./view/text.ts";
-import type { Colors } from "./view/view.ts";
 
 /** The result of a race. */
 export interface RaceResult {

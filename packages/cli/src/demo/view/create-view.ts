@@ -1,7 +1,7 @@
-import pc from "picocolors";
 import type { Output } from "../../terminal/terminal.ts";
 import type { NodeSet } from "../nodes/node-set.ts";
 import type { DemoPlan } from "../plan.ts";
+import { createColors, wantsColors } from "./colors.ts";
 import { LiveView } from "./live-view.ts";
 import { PlainView } from "./plain-view.ts";
 import type { View } from "./view.ts";
@@ -11,9 +11,8 @@ import type { View } from "./view.ts";
  * that prints one line for each event.
  */
 export function createView(stdout: Output, plan: DemoPlan, nodes: NodeSet): View {
-  if (!stdout.isTTY) return new PlainView(stdout, pc.createColors(false));
-  const { isColorSupported } = pc;
-  const colors = pc.createColors(isColorSupported);
+  if (!stdout.isTTY) return new PlainView(stdout, createColors(false));
+  const colors = createColors(wantsColors(process.env, process.platform));
   const longestName = Math.max(...nodes.nodes.map(({ name }) => name.length));
   // If the table would be wrapped or cut, plain lines are better.
   const fits =

@@ -1,9 +1,10 @@
 import { quorumSize } from "../nodes/faults.ts";
 import type { NodeRow, Observation } from "../observer.ts";
 import type { RaceSnapshot, Worker } from "../race.ts";
+import type { Colors } from "./colors.ts";
 import { tableText } from "./table.ts";
 import { msText, secondsText } from "./text.ts";
-import type { Colors, Scene } from "./view.ts";
+import type { Scene } from "./view.ts";
 
 /** Formats the state of one moment: nodes, lock, workers and counter. */
 export function frameText(scene: Scene, colors: Colors): string {

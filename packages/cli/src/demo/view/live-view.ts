@@ -1,8 +1,9 @@
 import { createLogUpdate } from "log-update";
 import type { Output } from "../../terminal/terminal.ts";
+import type { Colors } from "./colors.ts";
 import { frameText } from "./frame.ts";
 import { secondsText } from "./text.ts";
-import type { Colors, Scene, View } from "./view.ts";
+import type { Scene, View } from "./view.ts";
 
 /** Redraws a table at the bottom of the terminal, and prints events above it. */
 export class LiveView implements View {

@@ -1,8 +1,9 @@
 import type { Output } from "../../terminal/terminal.ts";
 import type { Observation } from "../observer.ts";
 import type { Turn } from "../race.ts";
+import type { Colors } from "./colors.ts";
 import { msText, secondsText } from "./text.ts";
-import type { Colors, Scene, View } from "./view.ts";
+import type { Scene, View } from "./view.ts";
 
 const NODES_EVERY_MS = 2_000;
 

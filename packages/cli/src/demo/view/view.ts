@@ -1,6 +1,6 @@
-import type pc from "picocolors";
 import type { Observation } from "../observer.ts";
 import type { RaceSnapshot, Turn } from "../race.ts";
+import type { Colors } from "./colors.ts";
 
 /** What a view shows at one moment. */
 export interface Scene {
@@ -25,5 +25,3 @@ export interface View {
   /** Restores the terminal. May be called twice. */
   close(): void;
 }
-
-export type Colors = ReturnType<typeof pc.createColors>;
