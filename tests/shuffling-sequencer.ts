@@ -16,6 +16,6 @@ export class ShufflingSequencer extends BaseSequencer {
         .update(`${seed} ${relative(root, moduleId)}`)
         .digest()
         .readUInt32BE();
-    return [...files].sort((a, b) => computeRank(a) - computeRank(b));
+    return files.toSorted((a, b) => computeRank(a) - computeRank(b));
   }
 }

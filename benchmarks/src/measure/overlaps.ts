@@ -8,7 +8,7 @@ export type Span = readonly [startMs: number, endMs: number];
 export function overlapsIn(spans: readonly Span[]): number {
   let overlaps = 0;
   let latestEndMs = -Infinity;
-  for (const [startMs, endMs] of [...spans].sort(([a], [b]) => a - b)) {
+  for (const [startMs, endMs] of spans.toSorted(([a], [b]) => a - b)) {
     if (startMs < latestEndMs) overlaps++;
     latestEndMs = Math.max(latestEndMs, endMs);
   }

@@ -1,6 +1,6 @@
 /** Returns the value below which this share of the values lies. NaN if there are none. */
 export function percentile(values: readonly number[], part: number): number {
-  const sorted = [...values].sort((a, b) => a - b);
+  const sorted = values.toSorted((a, b) => a - b);
   const index = Math.min(sorted.length - 1, Math.max(0, Math.ceil(part * sorted.length) - 1));
   return sorted[index] ?? Number.NaN;
 }

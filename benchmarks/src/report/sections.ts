@@ -24,7 +24,7 @@ export function updateSection(page: string, scenario: string, text: string): str
 function writeSections(page: string, sections: ReadonlyMap<string, string>): string {
   const runs = [...sections.values()].map((text) => RUN_PARAGRAPH.exec(text)?.[0] ?? "");
   const count = (run: string): number => runs.filter((other) => other === run).length;
-  const [usualRun = ""] = [...runs].sort((a, b) => count(b) - count(a));
+  const [usualRun = ""] = runs.toSorted((a, b) => count(b) - count(a));
   let result = replaceSection(page, USUAL_RUN, usualRun);
   for (const [name, text] of sections) {
     result = replaceSection(result, name, text.replace(`\n\n${usualRun}`, ""));

@@ -34,7 +34,7 @@ export function findSimilarName(
     const shared = [...theirs].filter((pair) => mine.has(pair)).length;
     return (2 * shared) / (mine.size + theirs.size);
   };
-  const [best] = [...known].sort((a, b) => likeness(b) - likeness(a));
+  const [best] = known.toSorted((a, b) => likeness(b) - likeness(a));
   return best !== undefined && likeness(best) >= least ? best : undefined;
 }
 

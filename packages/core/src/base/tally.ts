@@ -94,7 +94,7 @@ export function findChoice(votes: Readonly<VotesByNode>): {
   const choices = votes.flatMap((vote) => (vote as GrantedVote | undefined)?.choice ?? []);
   const count = (choice: string | undefined): number =>
     choices.filter((other) => other === choice).length;
-  const [choice] = [...choices].sort((a, b) => count(b) - count(a));
+  const [choice] = choices.toSorted((a, b) => count(b) - count(a));
   return { choice, grants: count(choice) };
 }
 

@@ -48,7 +48,7 @@ export function chooseList(
   if (findConflict(names, lists) && countOwnLists(names, lists) < quorumSize(names.length))
     return undefined;
   const earlier = parse(lists).filter((others) => namesSameServers(names, lists, others));
-  return (earlier.at(-1) ?? [...names].sort()).join("\n");
+  return (earlier.at(-1) ?? names.toSorted()).join("\n");
 }
 
 /** Whether `others` is a spelling of this client's list that identifies at least as many servers. */

@@ -62,7 +62,7 @@ function near(a: unknown, b: unknown, tolerance: number): boolean {
   return Math.abs(a - b) <= tolerance + a * 1e-13;
 }
 
-const sorted = (reply: unknown): unknown => (Array.isArray(reply) ? [...reply].sort() : reply);
+const sorted = (reply: unknown): unknown => (Array.isArray(reply) ? reply.toSorted() : reply);
 
 /** `held <remaining ms> <value>`, perhaps after `key <number>`. */
 function sameHolding(a: unknown, b: unknown, toleranceMs: number): boolean {

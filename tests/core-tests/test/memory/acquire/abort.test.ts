@@ -208,7 +208,7 @@ it("an abort at any moment before a restored lease is reported rejects with its 
     await setup.release(seen.value ?? (await setup.run(redlock.restore(handle))));
   }
   // The aborts cover every moment from before the deciding answer counts until after the lease is reported.
-  expect(told).toEqual([...told].sort());
+  expect(told).toEqual(told.toSorted());
   expect(new Set(told).size).toBe(2);
 });
 

@@ -102,7 +102,7 @@ it("close at any moment before a restored lease is reported rejects the restore"
     await setup.clock.advance(1_000);
     await setup.release(seen.value ?? (await setup.run(setup.redlock().restore(handle))));
   }
-  expect(told).toEqual([...told].sort());
+  expect(told).toEqual(told.toSorted());
   expect(new Set(told).size).toBe(2);
 });
 

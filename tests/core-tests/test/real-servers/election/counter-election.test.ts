@@ -115,7 +115,7 @@ it("after a failover to a replica that never got the counter, one process leads 
   const until = performance.now() + 2 * TERM_MS;
   await pollUntil("two terms have passed", () => performance.now() > until, PATIENCE);
   expect(fencingTokens.overlaps).toEqual([]);
-  expect(fencingTokens.terms).toEqual([...fencingTokens.terms].sort((a, b) => a - b));
+  expect(fencingTokens.terms).toEqual(fencingTokens.terms.toSorted((a, b) => a - b));
 });
 
 it("after a failover to a replica that never got the counter, two processes lead for good with the published pattern", async () => {

@@ -17,7 +17,7 @@ import { connect as overUpstash } from "../harness/upstash.ts";
 const TTL_MS = 30_000;
 const NODE_TIMEOUT_MS = 5_000;
 const DRIVERS = ["ioredis", "node-redis", "upstash"];
-const NAMES = [...DRIVERS].sort();
+const NAMES = DRIVERS.toSorted();
 
 let pool: ServerPool;
 let servers: readonly RealServer[];
