@@ -35,12 +35,10 @@ export interface BunNodeOptions {
 }
 
 /**
- * Creates a node of a Redlock that uses Bun's built-in Redis client. Use Bun 1.4.3 or newer.
+ * Creates a node of a Redlock that uses Bun's built-in Redis client. Use Bun 1.5 or newer.
  *
  * The node has its own connections. The first command opens one, and `node.close()` ends them all. Commands in flight
  * when a connection is lost are rejected and never sent again.
- *
- * Before Bun 1.4.3, its Redis client can keep a process from ending.
  *
  * @param url - The address of one master, such as `redis://user:password@host:6379/0`. There is no default: the type
  * allows undefined only so that you can pass an environment variable.

@@ -28,7 +28,7 @@ export interface RedisClient {
   send(command: string, args: string[]): Promise<unknown>;
   ping(): Promise<unknown>;
   subscribe(channel: string, listener: () => void): Promise<unknown>;
-  unsubscribe(channel?: string): Promise<unknown>;
+  unsubscribe(channel: string): Promise<unknown>;
   close(): void;
 }
 

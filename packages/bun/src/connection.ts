@@ -19,20 +19,8 @@ export async function openConnection(
   return {
     send: ([name, ...args]) => client.send(name, args),
     ...createSubscriptions(client, onMessage),
-    close() {
-      removeListeners(client);
-      client.close();
-    },
+    close: () => client.close(),
   };
-}
-
-/** Up to Bun 1.4.2, a client that still has a channel's listener keeps the process alive, even after it is closed. */
-async function removeListeners(client: RedisClient): Promise<void> {
-  try {
-    await client.unsubscribe();
-  } catch {
-    // Bun throws if there is no subscription, and rejects when the connection ends.
-  }
 }
 
 /**

@@ -87,17 +87,10 @@ it("when Bun reports a loss, the command in flight is rejected, and the next one
   expect(clients.map(({ close }) => close.mock.calls.length)).toEqual([1, 0]);
 });
 
-it.each<[string, () => Promise<unknown>]>([
-  ["hangs", never],
-  ["throws", () => JSON.parse("{")],
-  ["rejects", () => Promise.reject(new Error("Connection closed"))],
-])("a client loses its listeners first, and is closed even if that %s", async (_, unsubscribe) => {
+it("closing a node closes the client of its subscriptions", async () => {
   const { node, client } = await createSubscribed();
-  client.unsubscribe.mockImplementation(unsubscribe);
   node.close();
   await pass();
-  expect(client.unsubscribe.mock.calls).toEqual([[]]);
-  expect(client.unsubscribe).toHaveBeenCalledBefore(client.close);
   expect(client.close).toHaveBeenCalledOnce();
 });
 

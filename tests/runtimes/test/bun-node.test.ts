@@ -258,8 +258,6 @@ function stubBun({ onTestFinished }: TestContext) {
     onclose = () => {};
     ping = async () => "PONG";
     send = async () => "PONG";
-    subscribe = async () => 1;
-    unsubscribe = vi.fn(() => Promise.reject(new Error("Connection has failed")));
     close = vi.fn();
 
     constructor(_url: string, options: object) {
@@ -271,17 +269,6 @@ function stubBun({ onTestFinished }: TestContext) {
   onTestFinished(() => void vi.unstubAllGlobals());
   return clients;
 }
-
-it("a lost connection unsubscribes before it is closed, so that Bun 1.4.2 can end", async (context) => {
-  const clients = stubBun(context);
-  const node = bunNode("redis://cache.test");
-  await node.subscribe!("news", () => {});
-  const subscriber = clients.at(-1)!;
-  subscriber.onclose();
-  node.close();
-  expect(subscriber.close).toHaveBeenCalled();
-  expect(subscriber.unsubscribe).toHaveBeenCalledBefore(subscriber.close);
-});
 
 it.for([
   [{ ca: undefined }, true],
