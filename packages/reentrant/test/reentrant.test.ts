@@ -62,6 +62,21 @@ it("a nested call skips, times out or aborts while a sibling runs", async () => 
   });
 });
 
+it("without AbortSignal.any, as in Vercel's Edge runtime, a nested call that waits still aborts", async () => {
+  const { any } = AbortSignal;
+  Object.assign(AbortSignal, { any: undefined });
+  onTestFinished(() => void Object.assign(AbortSignal, { any }));
+  const { locks } = setUp();
+  await locks.using("a", async () => {
+    const { promise, resolve: finish } = Promise.withResolvers<void>();
+    const sibling = locks.using("a", () => promise);
+    const waiting = locks.using("a", { signal: AbortSignal.timeout(5) }, () => {});
+    await expect(waiting).rejects.toMatchObject({ name: "TimeoutError" });
+    finish();
+    await sibling;
+  });
+});
+
 it("nested calls that wait add no listeners to a signal that they share", async () => {
   const { locks } = setUp();
   const { signal } = new AbortController();

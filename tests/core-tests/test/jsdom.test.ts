@@ -24,7 +24,7 @@ const MISSING_GLOBALS = [
   "Response",
 ];
 
-/** Removes what the environment `jsdom` of Jest 29 lacks, until the test ends. Packages have to be loaded afterwards. */
+/** Removes what the environment `jsdom` of Jest 30 lacks, until the test ends. Packages have to be loaded afterwards. */
 function imitateJsdom(): void {
   const remove = (owner: object, name: string): void => {
     const property = Object.getOwnPropertyDescriptor(owner, name) as PropertyDescriptor;
@@ -32,11 +32,6 @@ function imitateJsdom(): void {
     onTestFinished(() => void Object.defineProperty(owner, name, property));
   };
   for (const name of MISSING_GLOBALS) remove(globalThis, name);
-  remove(URL, "canParse");
-  remove(AbortSignal, "any");
-  remove(AbortSignal, "timeout");
-  remove(AbortSignal.prototype, "throwIfAborted");
-  remove(Object.getPrototypeOf(crypto), "randomUUID");
   // Bluebird, which redlock 4 uses, needs no setImmediate if it finds this class.
   vi.stubGlobal("MutationObserver", class {});
   const startTimer = setTimeout;
