@@ -6,6 +6,7 @@ import { writeBundledLicences } from "./scripts/bundled-licences.mjs";
  * takes the target from the package's `tsconfig.json`.
  */
 export const base: Options = {
+  // Node can `require` an ES module, but Jest 30 needs a flag for that.
   format: ["esm", "cjs"],
   // `pnpm check` checks the types. Writing them needs only the smallest library.
   dts: { compilerOptions: { noCheck: true, lib: ["ES5"] } },
