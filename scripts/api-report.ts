@@ -20,7 +20,7 @@ const COMPILER_OPTIONS = {
   target,
   module: "NodeNext",
   moduleResolution: "NodeNext",
-  lib: [...lib, "DOM", "ESNext.Disposable"],
+  lib,
   types: [],
   strict: true,
   skipLibCheck: true,
