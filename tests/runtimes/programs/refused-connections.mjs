@@ -3,9 +3,9 @@ import { Redlock } from "redlatch";
 
 let requests = 0;
 const { fetch } = globalThis;
-globalThis.fetch = (...args) => {
+globalThis.fetch = (input, init) => {
   requests++;
-  return fetch(...args);
+  return fetch(input, init);
 };
 
 /** A Worker that tries one lock, and counts its attempts and requests until the background work has ended. */
