@@ -19,16 +19,15 @@ const LONGEST_RETRY_MS = 1_000;
 const RETRIES_UNTIL_OUTAGE = 3;
 
 /**
- * | phase     | meaning                                            | its rounds                            |
- * | --------- | -------------------------------------------------- | ------------------------------------- |
- * | examining | nobody knows yet why the keys are lost             | ask whether the servers were replaced |
- * | outage    | the same, and the nodes seem to be down            | take turns with those of other leases |
- * | returning | they went with a server, and a majority lacks them | set them on each server that is new   |
- * | back      | they went with a server, and a majority has them   | only renew them, unless a node denies |
+ * | phase     | meaning                                     | its rounds                                   |
+ * | --------- | ------------------------------------------- | -------------------------------------------- |
+ * | examining | nobody knows yet why the keys are lost      | ask whether the servers were replaced        |
+ * | outage    | the same, and the nodes seem to be down     | take turns with those of other lost leases   |
+ * | returning | a server that had the keys was replaced     | set them where they are free, and renew them |
  *
- * The keys move both ways between the first two phases, and between the last two.
+ * News of a server ends an outage. Keys that are returning stay in that phase.
  */
-type Phase = "examining" | "outage" | "returning" | "back";
+type Phase = "examining" | "outage" | "returning";
 
 /** What the lost keys of one Redlock share. */
 interface LostKeysHost {
@@ -101,7 +100,7 @@ export class LostKeys {
 
   /** Whether a server that had the keys was replaced, so that they are set again where they are free. */
   get wentWithServer(): boolean {
-    return this.#phase === "returning" || this.#phase === "back";
+    return this.#phase === "returning";
   }
 
   /** Asks the nodes for the keys, and their adapters whether the servers were replaced. */
@@ -157,7 +156,7 @@ export class LostKeys {
     const replaced = new Set<number>();
     const onReplaced = (index: number): void => {
       replaced.add(index);
-      if (!this.wentWithServer) this.#phase = "returning";
+      this.#phase = "returning";
     };
     // An extension by 1 ms only asks.
     const ttlMs = Math.max(1, this.#leftMs());
@@ -187,10 +186,7 @@ export class LostKeys {
     }
     if (hasMajority || putBackOn.size > 0) this.#putBackWhereFree(answers);
 
-    if (hasMajority) {
-      this.#phase = "back";
-      this.#retries = 0;
-    }
+    if (hasMajority) this.#retries = 0;
     // A key that has survived the restart may have almost no TTL left, so it is renewed immediately.
     if (this.wentWithServer && !isRenewal && tally.granted > 0) this.#askAfter(0);
     else if (hasMajority) this.#askAfter(this.#untilRenewalMs());
@@ -223,7 +219,7 @@ export class LostKeys {
   }
 
   #askAfter(delayMs: number): void {
-    const readsServers = this.#phase !== "back";
+    const readsServers = this.#phase !== "returning" || this.#retries > 0;
     this.#cancelTimer = this.#host.timer.after(delayMs, () => this.#ask({ readsServers }));
   }
 
@@ -233,8 +229,7 @@ export class LostKeys {
 
   #retry(withinMs = Infinity): void {
     const delayMs = Math.min(retryDelayMs(this.#lease.ttlMs, this.#retries++), withinMs);
-    if (this.wentWithServer) this.#phase = "returning";
-    else if (this.#retries > RETRIES_UNTIL_OUTAGE) this.#phase = "outage";
+    if (this.#phase === "examining" && this.#retries > RETRIES_UNTIL_OUTAGE) this.#phase = "outage";
     this.#askAfter(this.#lease.wouldRenew() ? delayMs : Math.min(delayMs, this.#leftMs()));
   }
 
