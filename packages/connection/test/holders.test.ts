@@ -58,34 +58,55 @@ it("a holder causes no command and no timer while its server stays up", async ()
   expect([server.names, vi.getTimerCount()]).toEqual([["EVAL", "EVALSHA"], 0]);
 });
 
-it.for([
-  { fate: "is never answered", end: never },
-  { fate: "fails", end: () => new Error("read ECONNRESET") },
-  { fate: "reaches the new run", end: (server: FakeServer) => server.send(["EVAL"]) },
-])(
-  "a client that reconnects by itself finds a restart if a grant has overtaken a reading that $fate",
-  async ({ end }) => {
-    const server = startRun("old");
-    const { supervisor, lock } = await connectTo(server, { hasSeveralMasters: true });
-    await lock();
-    // An unknown script is a sign of a reconnection, so the next lock is sent beside a new reading.
-    const { replies } = server;
-    server.replies = { EVALSHA: new Error("NOSCRIPT No matching script") };
-    await lock();
-    const restart = Promise.withResolvers<void>();
-    server.replies = { ...replies, EVAL: () => restart.promise.then(() => end(server)) };
-    await pass(10);
-    expect(await lock()).toBe(0);
-    await pass(10);
-    const wasReplaced = noteGrant(supervisor);
+/**
+ * Takes a lock over a client that reconnects by itself. The grant overtakes its reading, and the server restarts. That
+ * reading ends with the reply that `endReading` is given.
+ */
+async function restartDuringReading() {
+  const server = startRun("old");
+  const connected = await connectTo(server, { hasSeveralMasters: true });
+  await connected.lock();
+  const oldReading = await server.send(["EVAL"]);
+  // An unknown script is a sign of a reconnection, so the next lock is sent beside a new reading.
+  const { replies } = server;
+  server.replies = { EVALSHA: new Error("NOSCRIPT No matching script") };
+  await connected.lock();
+  const reading = Promise.withResolvers<unknown>();
+  server.replies = { ...replies, EVAL: () => reading.promise };
+  await pass(10);
+  expect(await connected.lock()).toBe(0);
+  await pass(10);
+  const wasReplaced = noteGrant(connected.supervisor);
+  await pass(10);
+  server.replies = startRun("new").replies;
+  return { ...connected, server, oldReading, wasReplaced, endReading: reading.resolve };
+}
 
-    await pass(10);
-    server.replies = startRun("new").replies;
-    restart.resolve();
+it.for([
+  { fate: "is never answered", reply: never },
+  { fate: "fails", reply: () => new Error("read ECONNRESET") },
+  { fate: "reaches the new run", reply: (server: FakeServer) => server.send(["EVAL"]) },
+])(
+  "a holder finds a restart if its grant has overtaken a reading that $fate",
+  async ({ reply }) => {
+    const { server, endReading, wasReplaced } = await restartDuringReading();
+    endReading(reply(server));
     await pass(3_000);
     expect(await wasReplaced()).toBe(true);
   },
 );
+
+it("a reading of the old run that arrives after one of the new run counts as no further restart", async () => {
+  const { supervisor, lock, endReading, oldReading, wasReplaced } = await restartDuringReading();
+  await pass(3_000);
+  expect(await wasReplaced()).toBe(true);
+  await pass(15_000);
+  const wasReplacedAgain = noteGrant(supervisor);
+  await pass(100);
+  endReading(oldReading);
+  await pass(100);
+  expect([await lock(), await wasReplacedAgain()]).toEqual([0, false]);
+});
 
 it("a server that is down is tried every 100 ms, and the holder hears of the new run", async () => {
   const { client, lose, listStartsMs, listener } = await hold();

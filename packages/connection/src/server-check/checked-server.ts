@@ -37,6 +37,8 @@ export class CheckedServer implements Contact {
   #doubtedMs = Infinity;
   /** When the last reading was sent. */
   #askedMs = -Infinity;
+  /** When the reading that counts was sent. An unordered client may deliver an older one after it. */
+  #notedAskMs = -Infinity;
   /** When the server last answered or refused a reading. Undefined while it is not known which server this is. */
   #readMs: number | undefined;
   #isRefused = false;
@@ -224,6 +226,8 @@ export class CheckedServer implements Contact {
     const reading = await this.#readUnlessRefused(key);
     // A faster reading may have chosen another shard as the checked one.
     if (this.#mayLeadToOtherShard(key)) return;
+    if (sentMs < this.#notedAskMs) return;
+    this.#notedAskMs = sentMs;
     this.#readMs = this.#clock.monotonicMs();
     this.#isRefused = !reading;
     this.#eviction = reading?.eviction;
