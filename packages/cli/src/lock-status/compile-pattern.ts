@@ -1,7 +1,7 @@
 /** Converts a pattern for names, in which only `*` and `?` are special, to a regular expression. */
 export function compilePattern(pattern: string): RegExp {
   const [start, ...parts] = pattern
-    .replace(/[\\^$.+()[\]{}|]/g, "\\$&")
+    .replace(/[^*?]+/g, (text) => RegExp.escape(text))
     .replaceAll("?", ".")
     .split(/\*+/);
   const end = parts.length > 0 ? `.*${parts.pop()}` : "";
