@@ -49,7 +49,8 @@ it.each(["pnpm", "yarn"] as const)("%s installs from git, and builds once", asyn
   expect(countBuilds()).toBe(1);
 });
 
-// With a pin, pnpm downloads that version of itself, and stops before the build if the registry serves no signatures.
+// With a pin, or if it is not on PATH, pnpm downloads a copy of itself. It then stops before the build if the registry
+// serves no signatures.
 it("pnpm installs from a git repository that pins no pnpm, and builds once", async () => {
   const unpinned = await createClone();
   const { packageManager: _, ...manifest } = readJson(unpinned, "package.json");
