@@ -913,6 +913,9 @@ importers:
       p-queue:
         specifier: ^10.0.0
         version: 10.0.0
+      picocolors:
+        specifier: 1.1.1
+        version: 1.1.1
       prom-client:
         specifier: 15.1.3
         version: 15.1.3

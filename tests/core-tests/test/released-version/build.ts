@@ -13,7 +13,7 @@ export interface Builds {
   checkout(version: Version): string;
   /** A program of the folder `programs`, with the packages of a version. */
   program(version: Version, name: string): string;
-  /** The command `redlatch` of a version. */
+  /** The command `redlatch` of a version. Releases up to 0.9.0 import picocolors, so this package installs it. */
   command(version: Version): string;
 }
 
