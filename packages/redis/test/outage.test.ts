@@ -1,6 +1,6 @@
 import { Redlock } from "@redlatch/core";
 import { pollUntil, startServers } from "@redlatch/test-servers";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { nodeRedisNode } from "../src/index.ts";
 import { answering, closing, drivers } from "./drivers.ts";
 
@@ -10,21 +10,18 @@ it.each(drivers)(
     const pool = await startServers(1);
     onTestFinished(() => pool.stop());
     const server = pool.servers[0]!;
-    const client = closing(
-      createClient({ url: server.url, socket: { reconnectStrategy: 60_000 } }),
-    );
+    const reconnectStrategy = vi.fn(() => 60_000);
+    const client = closing(createClient({ url: server.url, socket: { reconnectStrategy } }));
     await client.connect();
     const node = nodeRedisNode(client);
     const redlock = new Redlock([node], { nodeTimeoutMs: 10_000, restartGuard: false });
     redlock.on("nodeFailed", () => {});
     onTestFinished(() => redlock.close());
 
-    let hasFailedToReconnect = false;
-    client.on("error", (error) => {
-      if (error.code === "ECONNREFUSED") hasFailedToReconnect = true;
-    });
     await server.kill();
-    await pollUntil("the client has failed to reconnect", async () => hasFailedToReconnect);
+    // The client asks when it loses its connection, and tries once without a delay. That attempt is refused, or reset by
+    // a server that is still dying, and the client asks again.
+    await pollUntil("the client has failed to reconnect", () => reconnectStrategy.mock.calls[1]);
     await server.restart();
     await server.command("CONFIG", "SET", "maxmemory", "1");
     await answering(node);
