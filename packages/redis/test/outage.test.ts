@@ -19,8 +19,8 @@ it.each(drivers)(
     onTestFinished(() => redlock.close());
 
     await server.kill();
-    // The client asks when it loses its connection, and tries once without a delay. That attempt is refused, or reset by
-    // a server that is still dying, and the client asks again.
+    // The client calls its strategy when it loses its connection, and again when its immediate reconnection fails.
+    // The error of that attempt varies, because a server that is still dying resets the connection.
     await pollUntil("the client has failed to reconnect", () => reconnectStrategy.mock.calls[1]);
     await server.restart();
     await server.command("CONFIG", "SET", "maxmemory", "1");
