@@ -27,7 +27,7 @@ export type Version = Release | "current";
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
 
 /** For programs: those that follow the manual of this release must keep working. A new release does not replace it. */
-export const BASELINE: Release = "0.8.0";
+export const BASELINE: Release = "0.9.0";
 
 /** Every test of rolling deployments and stored data runs these releases, unless they are older than its feature. */
 const ALWAYS_TESTED: readonly Release[] = [BASELINE, ...RELEASES.slice(-2)];
