@@ -59,6 +59,14 @@ const NO_HOLDS: Context = new Map();
  * A call that begins after the outer work has ended acquires the lock again, unless it comes from inside a nested call
  * that is still running. Nested calls that were already waiting use the outer lock, too.
  *
+ * Of a nested call's options, only `waitMs`, `signal` (while it waits) and `onLost` apply. If it names resources that
+ * its caller does not hold, it acquires them and gets their lease. After a lost lock, each call throws `LEASE_LOST`
+ * when its work returns, so the innermost error reaches you unless you catch it.
+ *
+ * Nesting is detected with `AsyncLocalStorage`. If a queue runs a job in the async context of another caller that holds
+ * the lock, the job counts as nested, and runs concurrently with the holder. So bind each job to its own caller with
+ * `AsyncResource.bind`. If a function serves several callers, as a batch function does, bind it while you hold no lock.
+ *
  * @example
  * ```ts
  * import type { Redlock } from "@redlatch/core";

@@ -13,6 +13,10 @@ export interface Leadership {
    * Aborts when this process has to stop: it could not renew in time, it resigned, or the signal of `run` aborted.
    * `leadership.signal` checks the clocks each time it is read, so `leadership.signal.aborted` is right even if timers
    * are late. A signal that was stored in a variable can abort late.
+   *
+   * A leader whose event loop is blocked cannot renew. Its timers can fire once more afterwards, so check this signal
+   * at each tick. If the work ignores the signal, the process keeps leading until the servers cannot be reached,
+   * `healthCheck` fails or `stallMs` passes. After that, the work runs concurrently with the next leader's.
    */
   readonly signal: AbortSignal;
   /** Reports that work was done. With `stallMs`, a leader that does not call it loses the election. */
@@ -82,11 +86,16 @@ export interface CandidateOptions {
   /**
    * Called before each renewal. If it returns false, throws or does not answer, the leader does not renew. It loses
    * the election unless a later check succeeds in time.
+   *
+   * Use it to detect a leader that is cut off from something it needs, such as its database. A check such as `() =>
+   * database.ping()` does not detect a query that hangs on another connection, but `stallMs` does.
    */
   readonly healthCheck?: (() => boolean | PromiseLike<boolean>) | undefined;
   /**
    * The leader stops renewing if `leadership.progress()` has not been called for this many milliseconds. Above 0, or
    * Infinity. Delays count, too, so allow for your longest step plus the delay before it.
+   *
+   * A leader that exceeded this time competes again only after its work finishes.
    *
    * @defaultValue Infinity
    */

@@ -2,7 +2,7 @@ import type { Contents } from "../quorum/primitive.ts";
 
 /**
  * On a single node: how long a fence outlives its last acquisition or extension, and its record. Several nodes need
- * their fences for a day (docs/why/decisions/results-of-once.md).
+ * their fences for a day (packages/core/decisions/results-of-once.md).
  */
 export const FENCE_TAIL_MS = 300_000;
 

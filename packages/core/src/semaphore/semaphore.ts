@@ -29,6 +29,11 @@ export interface PermitOptions {
    * How many permits the call takes, all at once: an integer from 1 to 1,000. Later calls with the same limit wait
    * behind it. Its commands grow with this number. Behind twemproxy it has to be 1.
    *
+   * While the call waits, the permits that become free are reserved for it. Lighter calls of another process can starve
+   * it only if they do not wait (`tryAcquire`, `tryUsing` or `waitMs: 0`), if that process has a different limit, or if
+   * the limit changes much faster than jobs finish. A call whose weight is above the limit waits until you raise the
+   * limit, and does not block other calls in the meantime.
+   *
    * @defaultValue 1
    */
   readonly weight?: number | undefined;
@@ -114,6 +119,9 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
    *
    * Each limit has its own line of waiters. If the limit changes much faster than jobs end, the light calls of other
    * processes can starve a heavy one.
+   *
+   * A process with a smaller limit than the others may wait longer, because it cannot use the additional permits. In a
+   * Cloudflare Worker, each change makes every waiting call ask the nodes again, so avoid frequent changes there.
    *
    * `inspect` and `forceRelease` cover the largest limit that the object has had.
    *

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { fileURLToPath } from "node:url";
 import { type LeaseHandle, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { editText, type RealServer, restServer, startServers } from "@redlatch/test-servers";
@@ -112,6 +113,31 @@ it("a sweeper that has lost its lock says so, and is elected again", async () =>
   await expect.poll(() => sweep, POLLING).toHaveBeenCalled();
   await expect.poll(() => server.command("KEYS", "lock:*sweeper"), POLLING).toHaveLength(1);
   await stop();
+});
+
+it("a sweeper whose event loop was blocked past its deadline does not sweep once more", async () => {
+  const folder = fileURLToPath(new URL("../../.cache/docs/blocked-sweeper", import.meta.url));
+  const guide = await runBlock<{ runSweeper: typeof runSweeper }>(
+    "docs/guides/leader-election.md",
+    "sweeper.ts",
+    folder,
+    // The sleep ends before the first renewal is due, so its timer is the first to fire.
+    (code) => editText(code, ["5_000", "20"], ['"sweeper")', '"sweeper", { leaseMs: 3_000 })']),
+  );
+  const events: string[] = [];
+  using _warn = vi.spyOn(console, "warn").mockImplementation((message) => events.push(message));
+  const block = () => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2_100);
+    events.length = 0;
+  };
+  const sweep = vi.fn(async () => void events.push("sweep"));
+  sweep.mockImplementationOnce(async () => void setTimeout(block));
+  const shutdown = new AbortController();
+  const running = guide.runSweeper(connect(), sweep, shutdown.signal);
+  await expect.poll(() => events, POLLING).toContain("sweep");
+  shutdown.abort();
+  await running;
+  expect(events[0]).toContain("no longer leading");
 });
 
 const { reserveReport, buildReport } = await runBlock<{

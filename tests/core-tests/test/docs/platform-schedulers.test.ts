@@ -78,13 +78,6 @@ it.each([
   expect(ran).toEqual([true, false, true]);
 });
 
-it("with the guide's row for Vercel Schedules, a run that is delivered twice happens once", async () => {
-  const handler = createHandler("Vercel Schedules");
-  const ran: boolean[] = [];
-  for (const time of DUE_TIMES) ran.push((await handler({ scheduledAt: new Date(time) })).ran);
-  expect(ran).toEqual([true, false, true]);
-});
-
 it("with the guide's row for Google Cloud Scheduler, a repeated request runs once, and one without a time throws", async () => {
   const handler = createHandler("Google Cloud Scheduler");
   const app = express().use((request, response) =>

@@ -22,6 +22,5 @@ export function createCallback<Result>(
 ): (...given: unknown[]) => Promise<Awaited<Result>> {
   const code = readSchedulerCode(scheduler);
   const callback = code.startsWith("async scheduled(") ? `{ ${code} }.scheduled` : code;
-  // Vercel's `handleSchedule` only reads the metadata from a request, and passes it to the callback.
-  return new Function("start", "handleSchedule", `return ${callback}`)(start, (it: unknown) => it);
+  return new Function("start", `return ${callback}`)(start);
 }

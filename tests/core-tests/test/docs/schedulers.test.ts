@@ -190,7 +190,9 @@ it.each([
 );
 
 it("the guide's row for cron throws under runOnInit, and works with fireOnTick", async () => {
-  expect(LIMITS).toMatch(/`runOnInit`.*`job.fireOnTick\(\)`/);
+  expect(readSection("guides/scheduled-jobs.md", "Other schedulers")).toMatch(
+    /`runOnInit`.*`job.fireOnTick\(\)`/,
+  );
   const [start, errorHandler] = [vi.fn(), vi.fn()];
   function EagerJob(cronTime: string, onTick: () => void) {
     return CronJob.from({ cronTime, onTick, errorHandler, runOnInit: true });

@@ -77,7 +77,7 @@ it("close() waits for both rounds of a release by owner", async () => {
   expect(release).toMatchObject({ value: "released" });
 });
 
-// This is a limit that docs/reference/limits.md states.
+// This is a limit that the JSDoc of `releaseByOwner` states.
 it("an acquisition that reaches a restarted server after the release leaves a key, but not a held lock", async () => {
   const setup = createSetup(3);
   const [first, second, third] = createProcesses(setup);
