@@ -1,11 +1,9 @@
 import { once } from "node:events";
-import { Agent, request } from "node:http";
 import { text } from "node:stream/consumers";
-import { type Lease, Redlock } from "@redlatch/core";
+import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import {
   editText,
-  freePort,
   pollUntil,
   type ScriptProcess,
   type ServerPool,
@@ -14,8 +12,9 @@ import {
 } from "@redlatch/test-servers";
 import { Queue } from "bullmq";
 import { Redis } from "ioredis";
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from "vitest";
 import { buildProgram } from "./run-block.ts";
+import { end, expectOneShutdown, SIGNAL_PAIRS, setTimeLimit } from "./stop-program.ts";
 
 const GUIDE = "docs/guides/recipes.md";
 
@@ -41,54 +40,8 @@ afterAll(async () => {
   await pool?.stop();
 });
 
-/** Ends the program like a platform, and returns how it ended. */
-async function end(
-  { stderr }: ScriptProcess,
-  signal: NodeJS.Signals = "SIGTERM",
-): Promise<unknown> {
-  program?.kill(signal);
-  const [complaints, [code]] = await Promise.all([text(stderr), once(program!, "close")]);
-  return { complaints, code };
-}
-
-/** Gives a recipe another time limit for its shutdown, and has it print "stopping" when that time begins. */
-const setTimeLimit = (code: string, ms: number): string =>
-  editText(code, ["sleep(10_000)", `(console.log("stopping"), sleep(${ms}))`]);
-
 /** Keeps a job of the BullMQ recipe waiting for its lock, so that a signal finds it there even on a busy machine. */
 const waitLonger = (code: string): string => editText(code, ["waitMs: 1_000", "waitMs: 50_000"]);
-
-/** Starts the Express recipe with the routes of `shutdown-routes.mjs`. */
-async function startExpressWithRoutes(timeLimitMs: number) {
-  const addRoutes = 'import { addRoutes } from "./shutdown-routes.mjs"; addRoutes(app, redlock);';
-  // On a busy machine, requests may wait long for SIGTERM.
-  const edit = (code: string) =>
-    editText(setTimeLimit(code, timeLimitMs), ["waitMs: 2_000", "waitMs: 50_000"]) + addRoutes;
-  const port = await freePort();
-  const env = { REDIS_URL: url, PORT: String(port) };
-  const server = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
-  program = server;
-  let printed = "";
-  server.stdout.on("data", (data) => {
-    printed += data;
-  });
-  const agent = new Agent({ keepAlive: true });
-  onTestFinished(() => agent.destroy());
-  /** Resolves with the status, or with the code of the connection's error. */
-  const post = (path: string, signal?: AbortSignal) =>
-    new Promise<unknown>((resolve) => {
-      request({ host: "127.0.0.1", port, path, method: "POST", agent, signal })
-        .on("response", (response) =>
-          response.resume().on("end", () => resolve(response.statusCode)),
-        )
-        .on("error", (error: NodeJS.ErrnoException) => resolve(error.code))
-        .end();
-    });
-  await expect.poll(() => post("/invoices/42/pdf")).toBe(200);
-  const untilStarted = (count: number) =>
-    expect.poll(() => printed.match(/started/g)?.length).toBe(count);
-  return { server, post, untilStarted, getPrinted: () => printed };
-}
 
 it("the BullMQ recipe works on one job of a customer at a time, and ends in order", async () => {
   const queue = new Queue("invoices", { connection: { url } });
@@ -126,73 +79,6 @@ it("the Next.js recipe answers with the report, and with 409 while it is being b
   const lease = await other.acquire("report:daily");
   expect((await post()).status).toBe(409);
   await lease.release();
-});
-
-it("the Express recipe answers with the PDF, with 409 for a busy lock and with 500 for a lost one, and never asks for a repetition", async () => {
-  const port = await freePort();
-  const env = { REDIS_URL: url, PORT: String(port), NODE_ENV: "test" };
-  const loseLock = `app.post("/lost", () => redlock.using("lost", async (lease) => {
-    await redlock.forceRelease("lost");
-    await lease.extend();
-  }));`;
-  const edit = (code: string) => editText(code, ["app.use(", `${loseLock} $&`]);
-  program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
-  const post = (path: string) => fetch(`http://127.0.0.1:${port}${path}`, { method: "POST" });
-  const render = () => post("/invoices/42/pdf");
-  // Until it is connected, the server gets no lock.
-  const isRendered = () => render().then(({ ok }) => ok);
-  await pollUntil("the server renders an invoice", isRendered, POLLING);
-  expect(await (await render()).json()).toEqual({ pdf: "the PDF of invoice 42" });
-  const lease = await other.acquire("invoice:42");
-  const busy = await render();
-  expect([busy.status, busy.headers.get("retry-after")]).toEqual([409, null]);
-  expect(await busy.json()).toEqual({ code: "RESOURCE_HELD" });
-  await lease.release();
-  const lost = await post("/lost");
-  expect([lost.status, lost.headers.get("retry-after")]).toEqual([500, null]);
-  expect(await end(program)).toEqual({ complaints: "", code: 0 });
-});
-
-it("at SIGTERM the Express recipe finishes every kind of running request, although clients keep their connections busy", async () => {
-  const timeLimitMs = 60_000;
-  const { server, post, untilStarted, getPrinted } = await startExpressWithRoutes(timeLimitMs);
-  const kinds = [
-    ...["holder", "waiter", "late-lock", "second-lock", "acquire"],
-    ...["once", "semaphore", "reader", "writer"],
-  ];
-  const paths = kinds.flatMap((kind) => [1, 2, 3].map((id) => `/jobs/${kind}/${id}`));
-  const answers = paths.map(async (path) => [path, await post(path)]);
-  const hangUp = new AbortController();
-  post("/jobs/hung-up/1", hangUp.signal);
-  await untilStarted(paths.length + 1);
-  hangUp.abort();
-  const busyClients = [1, 2, 3, 4].map(async (id) => {
-    let answer: unknown = 200;
-    while (answer === 200) answer = await post(`/invoices/${id}/pdf`);
-    return answer;
-  });
-
-  const startMs = performance.now();
-  expect(await end(server)).toEqual({ complaints: "", code: 0 });
-  expect(performance.now() - startMs).toBeLessThan(timeLimitMs / 2);
-  expect(await Promise.all(answers)).toEqual(paths.map((path) => [path, 200]));
-  for (const answer of await Promise.all(busyClients)) expect(answer).toMatch(/^(ECONN|EPIPE)/);
-  expect(getPrinted()).toContain("finished without a client");
-  for (const resource of ["own:1", "shared", "second:1", "acquired", "hung-up"])
-    expect((await other.inspect(resource)).verdict).toBe("free");
-});
-
-it("the Express recipe ends after its time limit although a request never ends, and answers one that still waits", async () => {
-  const lease = await other.acquire("invoice:7");
-  onTestFinished(async () => void (await lease.release()));
-  const { server, post, untilStarted } = await startExpressWithRoutes(100);
-  const endless = post("/jobs/endless/1");
-  const waiting = post("/invoices/7/pdf");
-  await untilStarted(1);
-  await expect.poll(async () => (await other.inspect("invoice:7")).waiters).toBe(1);
-  expect(await end(server)).toEqual({ complaints: "this Redlock was closed\n", code: 0 });
-  expect(await endless).toBe("ECONNRESET");
-  expect(await waiting).toBe(503);
 });
 
 it.each([
@@ -245,39 +131,10 @@ it.each([
   expect(await job.getState()).toBe(state);
 });
 
-describe.each([
-  ["SIGINT", "SIGINT"],
-  ["SIGTERM", "SIGTERM"],
-  ["SIGINT", "SIGTERM"],
-] as const)("after %s and then %s", (first, second) => {
-  /** Sends both signals while the recipe waits for `lease`'s lock, and then releases it. */
-  async function expectOneShutdown(recipe: ScriptProcess, lease: Lease): Promise<void> {
-    let printed = "";
-    recipe.stdout.on("data", (data) => {
-      printed += data;
-    });
-    const inspect = () => other.inspect(lease.resources[0]!);
-    await expect.poll(inspect).toHaveProperty("waiters", 1);
-    const ended = end(recipe, first);
-    await expect.poll(() => printed).toContain("stopping");
-    recipe.kill(second);
-    await lease.release();
-    expect(await ended).toEqual({ complaints: "", code: 0 });
-    expect(printed.match(/stopping/g)).toHaveLength(1);
-    expect(await inspect()).toHaveProperty("verdict", "free");
-  }
-
-  const id = `${first}-${second}`;
-
-  it("the Express recipe shuts down once, and finishes its request", async () => {
-    const { server, post } = await startExpressWithRoutes(60_000);
-    const lease = await other.acquire(`invoice:${id}`);
-    const waiting = post(`/invoices/${id}/pdf`);
-    await expectOneShutdown(server, lease);
-    expect(await waiting).toBe(200);
-  });
-
-  it("the BullMQ recipe shuts down once, and finishes its job", async () => {
+it.each(SIGNAL_PAIRS)(
+  "after %s and then %s the BullMQ recipe shuts down once, and finishes its job",
+  async (first, second) => {
+    const id = `${first}-${second}`;
     const queue = new Queue(id, { connection: { url } });
     onTestFinished(() => queue.close());
     const edit = (code: string) =>
@@ -286,20 +143,20 @@ describe.each([
     program = spawnScript(worker, [], { REDIS_URL: url });
     const lease = await other.acquire(`customer:${id}`);
     const job = await queue.add("charge", { customer: id });
-    await expectOneShutdown(program, lease);
+    await expectOneShutdown(program, [first, second], other, lease);
     expect(await job.getState()).toBe("completed");
-  });
-});
+  },
+);
 
-it.each(["bullmq-worker.ts", "express-server.ts"])(
-  "the recipe %s finishes its shutdown although Ctrl-C has stopped the reader of its log",
-  async (name) => {
+it(
+  "the BullMQ recipe finishes its shutdown although Ctrl-C has stopped the reader of its log",
+  async () => {
     const log =
       'for (const line of "abc") await sleep(10, [console.log(line), console.error(line)]);';
     const edit = (code: string) =>
       `${editText(code, ["await redlock.close(", `${log} $&`])} console.log("ready");`;
-    const env = { REDIS_URL: url, PORT: String(await freePort()) };
-    program = spawnScript(await buildProgram(GUIDE, name, edit), [], env);
+    const env = { REDIS_URL: url };
+    program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], env);
     await once(program.stdout, "data");
     program.stdout.destroy();
     program.stderr.destroy();
@@ -308,12 +165,12 @@ it.each(["bullmq-worker.ts", "express-server.ts"])(
   },
 );
 
-it.each(["bullmq-worker.ts", "express-server.ts"])(
-  "the recipe %s throws without REDIS_URL, instead of locking on its own machine",
-  async (name) => {
+it(
+  "the BullMQ recipe throws without REDIS_URL, instead of locking on its own machine",
+  async () => {
     const stub = 'class Redis { constructor() { throw new Error("it connects"); } }';
     const edit = (code: string) => editText(code, [/^import .* from "ioredis";$/m, stub]);
-    program = spawnScript(await buildProgram(GUIDE, name, edit), [], { REDIS_URL: "" });
+    program = spawnScript(await buildProgram(GUIDE, "bullmq-worker.ts", edit), [], { REDIS_URL: "" });
     expect(await text(program.stderr)).toContain("Error: REDIS_URL is missing");
   },
 );

@@ -34,14 +34,14 @@ async function setUp() {
   return { server, redlock, refuseWrites, readLog: () => lines.join("\n") };
 }
 
-it("the Express recipe logs why it responds with 503", async () => {
+it("the Express service logs why it responds with 503", async () => {
   const { server, refuseWrites } = await setUp();
   await refuseWrites();
   const listen = (code: string) => `${code} redlock.on("nodeFailed", () => {});`;
   const port = await freePort();
   const env = { REDIS_URL: server.url, PORT: String(port) };
   const folder = `${import.meta.dirname}/../../.cache/docs/logged-errors`;
-  const built = await buildProgram("docs/guides/recipes.md", "express-server.ts", listen, folder);
+  const built = await buildProgram("docs/start/locking.md", "express-server.ts", listen, folder);
   const program = spawnScript(built, [], env);
   onTestFinished(() => void program.kill("SIGKILL"));
   let log = "";
