@@ -22,7 +22,14 @@ export abstract class Lock {
     locker.set(this, new Locker(kind, settings, (error) => onLockLost.call(this, error)));
   }
 
-  /** Names this holder on the servers. */
+  /**
+   * Names this holder on the servers.
+   *
+   * If Redis has not confirmed a release, the object takes a new identifier at its next `acquire`. The identifier stays
+   * the same if you set or read it, if another task holds or is acquiring a lock with it, and in the immediate retries
+   * after a split vote. The object then sends a server nothing new until that server has answered the release, for up
+   * to `lockTimeout`. The Redlock classes lock on the other servers meanwhile.
+   */
   get identifier(): string {
     return locker.get(this).readIdentifier();
   }
@@ -34,6 +41,15 @@ export abstract class Lock {
 
   /**
    * Waits until the lock is acquired.
+   *
+   * Each attempt waits for the servers for at most `lockTimeout`. If the servers that answer disagree, it releases its
+   * keys after a second and asks again. The Redlock classes also add a random delay to `retryInterval`. If a lock that
+   * will be refreshed arrives with less than a quarter of `lockTimeout` left, it is refreshed first. If that fails, the
+   * attempt has failed.
+   *
+   * A semaphore on several servers takes a second round trip, to check its limit. So does a mutex if another attempt or
+   * lock could have the same identifier: if you set `identifier`, if you read it before the call, or if tasks use one
+   * object concurrently.
    *
    * @throws TimeoutError after `acquireTimeout` or `acquireAttemptsLimit`.
    * @throws RangeError if `lockTimeout` is 0 or less, unless the lock is taken over with `acquiredExternally`.
@@ -53,6 +69,10 @@ export abstract class Lock {
 
   /**
    * Releases the lock if it is still held.
+   *
+   * It waits for slow servers for `lockTimeout`, or a second if that is longer, and then resolves. If the single client
+   * of a `Mutex`, `Semaphore` or `MultiSemaphore` is reconnecting or has a `commandTimeout`, it waits up to a minute
+   * longer, and rejects unless the server answers.
    *
    * @throws the driver's error if the only server cannot be reached. Then the lock can be released again.
    */

@@ -30,7 +30,11 @@ export interface IdentifierOptions {
   identifierSuffix?: string;
   /** Names the holder on the servers. Must be unique among holders. The default is a random UUID. */
   identifier?: string;
-  /** The lock is held already under this `identifier`: `acquire` takes it over. */
+  /**
+   * The lock is held already under this `identifier`: `acquire` takes it over.
+   *
+   * To free such a lock, take it over with a `lockTimeout` of 0. It then expires after 10 ms.
+   */
   acquiredExternally?: true;
 }
 

@@ -79,6 +79,19 @@ class Lock {
  * Locks on one or several independent Redis servers, with the methods of `redlock` 4.
  *
  * Emits `clientError` when a server fails. You need not listen.
+ *
+ * It differs from the original in these rare cases:
+ *
+ * - Each attempt to acquire waits for the servers for at most the lock's duration, an extension until the lock expires,
+ *   and each attempt to release for the duration, or a second if that is longer. The attempt then fails.
+ * - If the servers that answer disagree, an attempt releases its keys after a second and asks again, so that one of
+ *   several competing clients can win without a slow server.
+ * - A server that has timed out three times in a row gets only a few commands until it answers again, unless the others
+ *   are too few. Each attempt still emits `clientError` for it. The number of these events differs from the original's.
+ * - If you retry a release, the servers that have already deleted the keys count towards its majority.
+ * - If you release a lock while it is being extended, and the release succeeds, `extend` resolves with an `expiration`
+ *   of 0.
+ * - Errors about wrong arguments have different messages, and the JSON of a `Redlock` has only its settings.
  */
 export class Redlock extends EventEmitter {
   // Otherwise it would depend on the build.

@@ -61,6 +61,14 @@ async function installWith(client: string): Promise<string> {
 
 const INVOICE_LOCK = "No other process can hold invoice:42 now.\n";
 
+/** Reads a program, and completes it if it shows only the lines that differ from the program for ioredis. */
+function readWholeProgram(page: string, file: string): string {
+  const code = readProgram(page, file);
+  if (page !== CLIENTS || file === "ioredis.mjs") return code;
+  const [rest] = /^\/\/ The rest is the same.*/ms.exec(readProgram(CLIENTS, "ioredis.mjs"))!;
+  return `${code}\n${rest}`;
+}
+
 it.each([
   [CLIENTS, "ioredis.mjs", "ioredis", INVOICE_LOCK],
   [CLIENTS, "node-redis.mjs", "redis", INVOICE_LOCK],
@@ -73,7 +81,7 @@ it.each([
   "after the installation, a program of %s runs and ends: %s",
   async (page, file, client, stdout) => {
     const cwd = await installWith(client);
-    const printed = readProgram(page, file);
+    const printed = readWholeProgram(page, file);
     // All seeds of the simulation would take ten seconds.
     const code = file === "simulate.mjs" ? editText(printed, ["seed < 20", "seed < 1"]) : printed;
     writeFileSync(join(cwd, file), code);
