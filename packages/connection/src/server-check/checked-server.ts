@@ -77,7 +77,10 @@ export class CheckedServer implements Contact {
     return this.#doubtedMs < Infinity || this.#history.isClosed;
   }
 
-  /** Ends this contact, because the driver may have reconnected to another server by itself. */
+  /**
+   * Ends this contact, because the driver may have reconnected to another server by itself. If the server dies before
+   * its first reading, there is no run to compare the next one with, so its holders' keys do not come back.
+   */
   noteHiddenReconnection(): void {
     if (this.#readMs !== undefined) this.#doubtedMs = this.#clock.monotonicMs();
   }

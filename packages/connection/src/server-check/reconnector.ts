@@ -16,6 +16,10 @@ type State = "disconnected" | "unread" | "known";
  *
  * It tries to connect every `RECONNECT_MS`, and to read every `POLL_MS`. If an attempt to connect gets no answer at all,
  * the next follows only after `SILENCE_MS`.
+ *
+ * Keys can still come back after the pause of other processes. A cluster of node-redis finds a restart only when it
+ * reconnects, and a failover at the next extension. With `minReplicas` or `min-replicas-to-write`, holders wait for the
+ * master's replicas, and keys that are deleted meanwhile can come back again.
  */
 export class Reconnector {
   readonly #client: UserClient;

@@ -231,6 +231,9 @@ export class ServerHistory {
    * - The new run has loaded a file, and has not rewritten it since.
    * - The new run is a master, and was never a replica.
    * - It started after the known run's last answer, as far as its uptime in whole seconds shows.
+   *
+   * INFO cannot show that it was the right file. A backup also passes, and so does the new file of a server that started
+   * on an empty disk and immediately restarted.
    */
   #hasLoadedKnownRun({ hasLoadedAof, latestStartMs }: Run): boolean {
     return this.run?.hasAof === true && hasLoadedAof && latestStartMs > this.answeredMs;

@@ -125,7 +125,7 @@ it("the managed example gets no lock from a reader endpoint", async () => {
 async function outlastsFailover(ttlMs: number): Promise<boolean> {
   const [, seconds] = /outlasts a failover of (\d+) s/.exec(SECTION)!;
   const [, followSeconds] = /can need (\d+) seconds to follow the address/.exec(
-    readSection("operations/failover.md", "Failover behind one address"),
+    readSection("operations.md", "A TTL that outlasts a failover"),
   )!;
   for (let beginMs = 999; beginMs < ttlMs / 3; beginMs += 1_000) {
     const lock = new ContestedLock({ ttlMs });

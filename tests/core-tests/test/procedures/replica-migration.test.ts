@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { lockOver } from "../adapters/masters.ts";
 import { readSection } from "./manual.ts";
 
-const CONDITIONS = readSection("operations/failover.md", "No second holder after a failover");
+const CONDITIONS = readSection("operations.md", "No second holder after a failover");
 
 /** The key of this lock is in a slot of the first shard. */
 const RESOURCE = "{b}";

@@ -108,9 +108,3 @@ it("control: stopping the new master while the old one is no replica yet admits 
   await pair.stopMaster();
   expect(await pair.check()).toEqual(HARM);
 });
-
-it("the steps of the restart guard also wait for the replicas", () => {
-  expect(readSection("operations/restart-guard.md", "Restarting nodes")).toContain(
-    "restart one server at a time, and wait for the replicas after each",
-  );
-});

@@ -66,7 +66,7 @@ it("control: if only the master has the printed settings, its replica admits a s
 });
 
 it("the pages on servers name min-replicas-to-write only to warn against it", () => {
-  const paragraphs = ["operations.md", "operations/failover.md", "start/safety.md"]
+  const paragraphs = ["operations.md", "start/safety.md"]
     .flatMap((page) => readPage(page).split("\n\n"))
     .filter((paragraph) => paragraph.includes("min-replicas-to-write"));
   expect(paragraphs).toEqual([

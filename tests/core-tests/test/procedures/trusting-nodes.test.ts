@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { ContestedLock, TTL_MS } from "./contested-lock.ts";
 import { readSection } from "./manual.ts";
 
-const STEPS = readSection("operations/restart-guard.md", "How it works");
+const STEPS = readSection("operations.md", "The restart guard");
 
 /** All servers lose their data beside a held lock. After `waitMs` the operator calls `trustNodes`. */
 async function trustAfter(waitMs: number) {

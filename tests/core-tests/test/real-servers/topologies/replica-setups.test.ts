@@ -14,7 +14,7 @@ import { createSentinel } from "redis";
 import { expect, it } from "vitest";
 import { untilReplicated } from "../../adapters/masters.ts";
 
-// The table of setups in docs/operations/failover.md. A second replica has priority 0, so the
+// The table of setups in docs/operations/restarts.md. A second replica has priority 0, so the
 // first one is promoted.
 
 const SETUPS = [

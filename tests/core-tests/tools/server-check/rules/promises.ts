@@ -1,4 +1,5 @@
-// The numbers of docs/operations/restarts.md. They are not imported, so that a change of the code is noticed.
+// The numbers of docs/operations/restarts.md and of the JSDoc of `restartGuard`.
+// They are not imported, so that a change of the code is noticed.
 
 /** The pause lasts until a restarted server has been ready for this long. */
 export const HOLDERS_FIRST_MS = 2_000;
