@@ -99,8 +99,11 @@ it("control: with only request.signal and the waitUntil option, a disconnect lea
 });
 
 it("the manual's streamUnderLock releases its lock if a Worker's client disconnects before the stream opens", async () => {
-  const recipes = readFileSync(new URL("../../../docs/guides/recipes.md", import.meta.url), "utf8");
-  const [recipe] = /function streamUnderLock.*?(?=^```)/ms.exec(recipes)!;
+  const source = readFileSync(
+    new URL("../../recipes/src/locked-stream.ts", import.meta.url),
+    "utf8",
+  );
+  const [recipe] = /function streamUnderLock.*/s.exec(source)!;
   const respond = `return new Response(await streamUnderLock(redlock, "report:daily", options, async (signal) => {
     await (async (lease) => "the report")({ signal });
     return new ReadableStream();

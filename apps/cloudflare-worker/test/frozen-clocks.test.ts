@@ -3,9 +3,9 @@ import { restServer, startServers } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
 import { bundle, startMiniflare, worker } from "./workerd.ts";
 
-// What "Clocks in Cloudflare Workers" in docs/reference/limits.md says, with a model of those clocks.
+// What "Clocks in Cloudflare Workers" in docs/serverless/README.md says, with a model of those clocks.
 
-const page = readFileSync(new URL("../../../docs/reference/limits.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../docs/serverless/README.md", import.meta.url), "utf8");
 const ADVICE = /For (\d+) seconds of computation, pass `\{ nodeTimeoutMs: (\S+), ttlMs: (\S+) \}`/;
 const [seconds, nodeTimeoutMs, ttlMs] = ADVICE.exec(page.replaceAll("\n", " "))!
   .slice(1)

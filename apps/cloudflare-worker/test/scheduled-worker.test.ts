@@ -7,7 +7,14 @@ import { bundleText, startMiniflare, worker } from "./workerd.ts";
 // Runs the scheduled Worker of docs/serverless/README.md in workerd.
 
 const page = readFileSync(new URL("../../../docs/serverless/README.md", import.meta.url), "utf8");
-const [PRINTED] = /^\/\/ scheduled-worker\.js\n.*?(?=^```)/ms.exec(page)!;
+const [FIRST_WORKER] = /^\/\/ worker\.js\n.*?(?=^```)/ms.exec(page)!;
+const [HANDLER] = /^async scheduled\(.*?(?=^```)/ms.exec(page)!;
+/** The first Worker, with the two changes that the page describes. */
+const PRINTED = editText(
+  FIRST_WORKER,
+  ["{ Redlock }", "{ Redlock, runScheduled }"],
+  [/async fetch\(.*^ {2}\},/ms, HANDLER],
+);
 
 const KEY = "lock:cleanup";
 

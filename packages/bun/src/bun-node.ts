@@ -20,12 +20,16 @@ export interface BunNodeOptions {
   /**
    * How many replicas have to acknowledge a lock, an extension, a fencing token or a result before it counts. If the
    * number covers all replicas, including those with priority 0, a failover never gives a lock two holders, under the
-   * conditions in docs/operations/failover.md.
+   * conditions in docs/operations.md#no-second-holder-after-a-failover.
    *
    * The price: while fewer replicas answer, this node grants and extends nothing, so held leases expire. If the number
    * covers all replicas, that happens after each failover and during each replica's maintenance.
    *
-   * Replicas get 40 % of this node's `timeoutMs`, or 200 ms without it. Needs the command WAIT.
+   * Replicas get 40 % of this node's `timeoutMs`, or 200 ms without it. Releases and refusals also wait for them. While
+   * a replica is missing, a release still frees the lock, but its outcome is `unreachable`.
+   *
+   * It needs the WAIT command, and free memory on the master even for extensions, because each WAIT follows a small
+   * write.
    *
    * @defaultValue 0, which waits for none
    */
@@ -39,6 +43,9 @@ export interface BunNodeOptions {
  *
  * The node has its own connections. The first command opens one, and `node.close()` ends them all. Commands in flight
  * when a connection is lost are rejected and never sent again.
+ *
+ * For a socket, write `redis+unix:///path` or `redis+unix://user:password@/path`. Encode the password with
+ * `encodeURIComponent`.
  *
  * @param url - The address of one master, such as `redis://user:password@host:6379/0`. There is no default: the type
  * allows undefined only so that you can pass an environment variable.

@@ -14,7 +14,8 @@ export interface ConnectContext {
   readonly signal: AbortSignal;
   /**
    * Call it when the connection has ended, if possible with the error that ended it. If your client has no such event,
-   * Redlatch notices the loss when the next command fails.
+   * reject the commands instead. Redlatch then checks the connection with a PING, and replaces it. It notices a lost
+   * connection for subscriptions only at the next `subscribe` or `unsubscribe`, and waiting calls poll until then.
    */
   readonly onClose: (cause?: unknown) => void;
   /** Call it for each message on a channel to which this connection has subscribed. */
@@ -28,7 +29,11 @@ export interface ConnectContext {
 export interface DriverConnection {
   /**
    * Sends a command. Resolves with Redis' reply, or rejects with Redis' message, beginning with its code and a
-   * space, as in `OOM command not allowed`. Never begin a message of your own that way.
+   * space, as in `OOM command not allowed`. Never begin a message of your own that way: after a code such as `OOM`
+   * or `READONLY`, Redlatch assumes that the command wrote nothing, and might not release its key.
+   *
+   * The message of a socket error must not contain a Redis error code as a word, at any position. Redlatch would
+   * mistake `socket ERR 104` for a reply from the server, and keep the connection.
    *
    * @param options - `key` is the first key of the command, for clients that route by key.
    */

@@ -18,12 +18,16 @@ export interface SupervisedNodeOptions {
   /**
    * How many replicas have to acknowledge a lock, an extension, a fencing token or a result before it counts. If the
    * number covers all replicas, including those with priority 0, a failover never gives a lock two holders, under the
-   * conditions in docs/operations/failover.md.
+   * conditions in docs/operations.md#no-second-holder-after-a-failover.
    *
    * The price: while fewer replicas answer, this node grants and extends nothing, so held leases expire. If the number
    * covers all replicas, that happens after each failover and during each replica's maintenance.
    *
-   * Replicas get 40 % of this node's `timeoutMs`, or 200 ms without it. Needs the command WAIT.
+   * Replicas get 40 % of this node's `timeoutMs`, or 200 ms without it. Releases and refusals also wait for them. While
+   * a replica is missing, a release still frees the lock, but its outcome is `unreachable`.
+   *
+   * It needs the WAIT command, and free memory on the master even for extensions, because each WAIT follows a small
+   * write.
    *
    * @defaultValue 0, which waits for none
    */
@@ -44,8 +48,8 @@ export interface SupervisedNodeOptions {
   /**
    * For Cluster clients: takes the names of an auxiliary key and of its lock's key, and returns a name for the
    * auxiliary key in the lock's hash slot. Return `key` itself if it is in that slot, which it is unless the client
-   * adds a prefix or `lockKey` has stray braces. A node with this option counts as a Cluster, of which a single shard
-   * can fail.
+   * adds a prefix or `lockKey` has stray braces. None of these names includes the client's prefix, but the slots must
+   * match once the client has added it. A node with this option counts as a Cluster, of which a single shard can fail.
    */
   readonly colocate?: ((key: string, lockKey: string) => string) | undefined;
 }
@@ -64,6 +68,11 @@ export interface SupervisedNode extends RedisNode {
  *
  * The first command opens a connection. Redlatch replaces it if it is lost, stays silent or leads to an old primary, as
  * it does for ioredis and node-redis. If the function throws, hangs or returns no connection, the node's vote fails.
+ *
+ * The conformance case for resent commands closes a connection with `CLIENT KILL`, and tests only ordered nodes. It
+ * tests nothing if the server refuses `CLIENT ID` or `CLIENT KILL`, or if a proxy spreads commands over several
+ * connections. With `minReplicas`, it fails if commands arrive on several connections. It cannot detect a client that
+ * rejects its commands in flight and then reconnects, as node-redis and GLIDE do by default.
  *
  * @param name - Appears in votes, events and errors. Must be unique among the nodes of a Redlock, and must not contain a
  * password.

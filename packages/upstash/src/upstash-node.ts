@@ -33,6 +33,24 @@ export interface UpstashNodeOptions {
  *
  * The client gets the sync token of each acquisition, so that its reads see what the previous holder has written.
  *
+ * **Requests.** The adapter uses the client's `agent`, `backend`, `keepAlive`, `readYourWrites` and `enableTelemetry`,
+ * but not `latencyLogging`. After 32 requests without a response, commands wait up to 10 ms for each other, so that a
+ * stall does not open a connection for each call. They do not wait in Workers or in Vercel's Edge runtime.
+ *
+ * **Failures.** If `fetch` fails or a response breaks off, as after an HTTP/2 GOAWAY, the call retries immediately. A
+ * cancelled request is not retried. Nor is a refused connection, except in Workers. A response whose `Age` header is
+ * above 0 comes from a cache, and counts as a failed vote. If a proxy answers with an error page, the failed vote has
+ * the HTTP status and the beginning of the text, with the REST token and the lock tokens masked.
+ *
+ * **Process exit.** A request to a hung database keeps a Node process alive. `close()` cancels the requests for locks
+ * that you still hold. Those for a lock that you just released can stay open for its `ttlMs`, or, if you call `close()`
+ * meanwhile, until `fetch` gives up after five minutes.
+ *
+ * **In a Cloudflare Worker,** which has six connections for each incoming request, Redlatch cancels slow requests once
+ * a majority has decided. A database that hangs still occupies one connection. A request that is cancelled in
+ * Cloudflare's queue never reaches its database. If it was an acquisition, an extension sets the key there later. If it
+ * was a release, that database denies the lock until its key expires.
+ *
  * @param redis - One client for each independent database, not for the replicas of one.
  * @throws TypeError if `redis` is not an Upstash client, has no URL or no token, has credentials or a query in its URL,
  * or was created with a `Requester`.

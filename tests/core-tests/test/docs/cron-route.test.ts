@@ -38,8 +38,6 @@ beforeEach(async () => {
 
 interface Route {
   GET(request: Request): Promise<Response>;
-  /** After the move to Schedules. */
-  POST(metadata: { scheduledAt: Date }): Promise<void>;
   test: { nowMs: number; work: Work; kept: Promise<unknown>[]; close(): Promise<void> };
 }
 
@@ -216,30 +214,4 @@ it("the cron route does its run after a short outage, and its background work en
   const startMs = performance.now();
   await Promise.all(route.test.kept);
   expect(performance.now() - startMs).toBeLessThan(15_000);
-});
-
-// This imitates `handleSchedule`, as Vercel documents it.
-it("after the steps for Vercel Schedules, a run happens once, in whatever minutes it is delivered", async () => {
-  const steps = readSection(PAGE, "Moving to Vercel Schedules");
-  const [, opening] = /replace `GET` with `(.+?) … \}\)`/.exec(steps)!;
-  const [, run] = /Set `run` to `(.+?)`/.exec(steps)!;
-  const work = vi.fn();
-  const { POST, test } = await loadRoute(work, (code) =>
-    editText(
-      code,
-      [/export async function GET.*/, `const handleSchedule = (it) => it;\n${opening}`],
-      [/const run = .*/, `const run = ${run};`],
-      [/const given = .*?status: 401 \}\);/s, ""],
-      [/return new Response\(outcome\);\n\}/, "});"],
-    ),
-  );
-  for (const [due, delivered, runs] of [
-    ["08:00", "08:03:10", 1],
-    ["08:00", "08:14:50", 1],
-    ["08:15", "08:15:05", 2],
-  ] as const) {
-    test.nowMs = Date.parse(`2027-01-01T${delivered}Z`);
-    await POST({ scheduledAt: new Date(`2027-01-01T${due}Z`) });
-    expect(work).toHaveBeenCalledTimes(runs);
-  }
 });

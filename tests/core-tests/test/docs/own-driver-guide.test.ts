@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { defineNode, type RedisNode, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { editText, startCluster, startServers, tcpProxy } from "@redlatch/test-servers";
@@ -7,6 +6,7 @@ import { Cluster, Redis } from "ioredis";
 import { createClient } from "redis4";
 import { expect, it, onTestFinished } from "vitest";
 import { socketNode } from "../adapters/socket-driver.ts";
+import { readSection } from "../procedures/manual.ts";
 import { runBlock } from "./run-block.ts";
 
 type Test = [name: string, options: { readonly timeout: number }, run: () => Promise<void>];
@@ -15,6 +15,8 @@ interface Snippet {
   readonly tests: Test[];
   testDriver(nodes: readonly RedisNode[], masters?: readonly RedisNode[]): void;
 }
+
+const ONE_LINE_DRIVER = readSection("guides/own-driver.md", "The one-line driver");
 
 const COLLECT_TESTS = "export const tests = []; const test = (...args) => tests.push(args);";
 
@@ -63,14 +65,12 @@ it("the guide's snippet pauses every master of a Cluster, and its cases of silen
 });
 
 it("the guide's driver of one line passes the conformance cases on ioredis", async () => {
-  const { createNode } = await runBlock<{ createNode(name: string, client: Redis): RedisNode }>(
-    "docs/guides/own-driver.md",
-    "one-line-driver.ts",
-  );
+  const [, line] = /client, write `(.+?)`/.exec(ONE_LINE_DRIVER)!;
+  const createNode = new Function("defineNode", "name", "client", `return ${line}`);
   await using pool = await startServers(1);
   const client = new Redis(pool.servers[0]!.url);
   onTestFinished(() => client.disconnect());
-  const node = createNode("cache", client);
+  const node = createNode(defineNode, "cache", client);
   for (const { name, run } of conformanceCases)
     await expect(run(node), name).resolves.toBeUndefined();
 });
@@ -78,9 +78,8 @@ it("the guide's driver of one line passes the conformance cases on ioredis", asy
 it.each([false, true])(
   "the guide's line for node-redis 4 takes and releases a lock with legacyMode %s",
   async (legacyMode) => {
-    const guide = readFileSync(new URL("../../../../docs/guides/own-driver.md", import.meta.url));
-    const [, line = ""] = /With node-redis 4, write `(.+?)`/.exec(`${guide}`) ?? [];
-    const [, method = ""] = /`legacyMode`,\scall\s`(.+?)`/.exec(`${guide}`) ?? [];
+    const [, line = ""] = /With node-redis 4, write `(.+?)`/.exec(ONE_LINE_DRIVER) ?? [];
+    const [, method = ""] = /`legacyMode`,\scall\s`(.+?)`/.exec(ONE_LINE_DRIVER) ?? [];
     const code = legacyMode ? editText(line, ["client.sendCommand", method]) : line;
     await using pool = await startServers(1);
     const server = pool.servers[0]!;

@@ -11,7 +11,7 @@ import type { Context, SQSBatchResponse, SQSEvent } from "aws-lambda";
 import { beforeEach, expect, it, vi } from "vitest";
 import { readSection } from "../procedures/manual.ts";
 import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
-import { runBlock } from "./run-block.ts";
+import { codeIn, runBlock } from "./run-block.ts";
 
 // The serverless examples must not report success for work that ran out of time or lost its lock.
 
@@ -42,10 +42,9 @@ beforeEach(async () => {
 
 /** For each example, the edit that makes `test.work` its work. */
 const WORK_EDITS = {
-  "report-route.ts": ['async () => "the report"', "(lease) => test.work(lease.signal)"],
+  "route.ts": ['"the report"', "test.work(lease.signal)"],
   "report-lambda.ts": ['async () => "the report"', "(lease) => test.work(lease.signal)"],
-  "route.ts": ["buildReport(lease.signal)", "test.work(lease.signal)"],
-  "lambda.ts": ["renderInvoice(record, lease.signal)", "test.work(lease.signal)"],
+  "lambda.ts": ['console.log("rendering", body)', "await test.work(lease.signal)"],
 } satisfies Record<string, TextEdit>;
 
 /** Loads a printed example, whose work is `test.work`. */
@@ -69,21 +68,29 @@ interface Route {
 
 const createRequest = () => new Request("http://127.0.0.1/api/report", { method: "POST" });
 
-it("the Vercel route responds with 504 if a loop stops at signal.aborted because its time is up", async () => {
+it("the Vercel route releases its lock and throws if a loop stops at signal.aborted because its time is up", async () => {
   const { POST, test } = await load<Route>(VERCEL, "route.ts", [
     /maxDuration = \d+/,
     "maxDuration = 8",
   ]);
   test.work = vi.fn(loopUntilAborted);
-  expect((await POST(createRequest())).status).toBe(504);
+  await expect(POST(createRequest())).rejects.toMatchObject({ code: "ABORTED" });
   expect(test.work).toHaveBeenCalledOnce();
   expect(await server.command("EXISTS", "lock:report:daily")).toBe(0);
 });
 
-it.each(["report-route.ts", "route.ts"] as const)(
-  "Vercel's %s throws after a lost lock, even if another route has created the Redlock",
-  async (name) => {
-    const { POST, test } = await load<Route>(VERCEL, name, [
+/** The lines that differ in the route that waits. */
+const WAITING = [...codeIn(VERCEL, "diff").matchAll(/^-(.*)\n\+(.*)/gm)].map(
+  ([, removed, added]): TextEdit => [removed!, added!],
+);
+
+it.each([
+  { variant: "route", edits: [] },
+  { variant: "route that waits", edits: WAITING },
+])(
+  "Vercel's $variant throws after a lost lock, even if another route has created the Redlock",
+  async ({ edits }) => {
+    const { POST, test } = await load<Route>(VERCEL, "route.ts", ...edits, [
       /let redlock.*/,
       "let redlock = new Redlock([upstashNode(Redis.fromEnv())]);",
     ]);
@@ -92,6 +99,27 @@ it.each(["report-route.ts", "route.ts"] as const)(
     await expect(POST(createRequest())).rejects.toMatchObject({ code: "LEASE_LOST" });
   },
 );
+
+it("Vercel's route that waits gets a lock that expires soon, and throws if the lock stays taken", async () => {
+  const { POST, test } = await load<Route>(VERCEL, "route.ts", ...WAITING);
+  test.work = () => "the report";
+  await server.command("SET", "lock:report:daily", "another instance", "PX", "500");
+  expect(await (await POST(createRequest())).json()).toBe("the report");
+  await server.command("SET", "lock:report:daily", "another instance", "PX", "600000");
+  await expect(POST(createRequest())).rejects.toMatchObject({ code: "RESOURCE_HELD" });
+});
+
+it("Vercel's route aborts its work and releases its lock when the client disconnects", async () => {
+  const { POST, test } = await load<Route>(VERCEL, "route.ts");
+  const client = new AbortController();
+  test.work = (signal) => {
+    client.abort();
+    return loopUntilAborted(signal);
+  };
+  const request = new Request(createRequest(), { signal: client.signal });
+  await expect(POST(request)).rejects.toMatchObject({ code: "ABORTED" });
+  expect(await server.command("EXISTS", "lock:report:daily")).toBe(0);
+});
 
 it("the first Lambda function throws after a lost lock", async () => {
   const { handler, test } = await load<{ handler(): Promise<unknown> }>(LAMBDA, "report-lambda.ts");
@@ -128,7 +156,7 @@ it.each<[keyof typeof WORK_EDITS, TextEdit]>([
 ])(
   "with the advice for Managed Instances, hung work in %s loses its lock soon after the function's timeout",
   async (name, preparation) => {
-    const page = readSection("reference/limits.md", "Lambda Managed Instances");
+    const page = readSection("serverless/aws-lambda.md", "Lambda Managed Instances");
     const [, advice] = /`(maxHoldMs: .*?)`/.exec(page)!;
     const { handler, test } = await load<{
       handler(event: SQSEvent, context: Context): Promise<unknown>;
