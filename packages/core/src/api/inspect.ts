@@ -20,24 +20,26 @@ export type NodeInspection =
       readonly token?: string;
       readonly owner?: string;
       readonly remainingMs?: number;
-      /** How long the node abstains from new locks, in milliseconds, if it does. */
+      /** What is left of the node's pause after a restart or failover, in milliseconds, if it is in one. */
       readonly quarantinedMs?: number;
     }
   | { readonly node: string; readonly state: "failed"; readonly cause: Error }
-  /** The node has no key, but may have forgotten locks. It abstains for this many milliseconds. */
+  /** The node has no key, but may have forgotten locks. Its pause lasts for this many more milliseconds. */
   | { readonly node: string; readonly state: "quarantined"; readonly quarantinedMs: number };
 
 /** Result of `inspect`. `console.log` does not show its tokens, but its JSON has them. */
 export interface Inspection {
   readonly resource: string;
   /**
-   * `held`: a majority names one holder. `free`: a majority has no key. `unreachable`: half of the nodes or more
-   * timed out, failed or are in quarantine. `split`: none of these, as during an attempt or after lost data.
+   * `held`: a majority names one holder. `free`: a majority has no key. `unreachable`: half of the nodes or more timed
+   * out, failed or are in a pause. `split`: none of these, as during an attempt or after lost data.
    */
   readonly verdict: "free" | "held" | "split" | "unreachable";
   /** The holder that most nodes name, if there is one. */
   readonly holder?: Pick<Holder, "token" | "owner" | "remainingMs">;
-  /** How many processes wait for the lock, up to 128. */
+  /**
+   * How many processes wait for the lock, up to 128. Calls that wait behind a holder of the same Redlock do not count.
+   */
   readonly waiters: number;
   readonly nodes: readonly NodeInspection[];
 }

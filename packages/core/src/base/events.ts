@@ -55,7 +55,11 @@ export interface RedlockEvents {
     /** What the nodes have answered so far. */
     readonly votes: readonly Vote[];
   };
-  /** A lease ended before it was released, or its release found the keys gone. */
+  /**
+   * A lease ended before it was released, or its release found the keys gone. Without a listener, Redlatch warns of a
+   * loss that no call throws: at `release()`, in `once`, and if the work throws another error. For a lease from
+   * `acquire` or `restore` that is extended automatically, it warns as soon as the lease is lost.
+   */
   lost: { readonly resources: readonly string[]; readonly error: RedlockError };
   /** A lease was released. `outcome` is what a majority of the nodes answered. */
   released: {
@@ -68,12 +72,21 @@ export interface RedlockEvents {
   handedOver: { readonly resources: readonly string[] };
   /** The work of a call of `once` has returned, but its value was not stored. The call throws this error. */
   notStored: { readonly resources: readonly string[]; readonly error: ResultNotStoredError };
-  /** A node gave no usable answer. Emitted once until the node recovers, and again when a pause begins. */
+  /**
+   * A node gave no usable answer. Emitted once until the node recovers, and again when a pause begins.
+   *
+   * Without a listener, Redlatch warns if the failure lasts about a second. A server at `maxmemory`, or a Cluster with
+   * one failing shard, may still grant some locks. Its warning then appears after about five seconds, if it fails at
+   * least that often. In Cloudflare Workers, the warning about a hung node is not repeated while the other nodes form a
+   * majority.
+   */
   nodeFailed: { readonly node: string; readonly cause: Error };
   /**
    * A failed node answers again. A node that was refusing acquisitions, for example because it was out of memory,
    * counts as recovered once it grants a lock or has refused none for a minute. A Cluster that fails again within five
-   * seconds of a recovery recovers only when it answers at least five seconds after its last failure.
+   * seconds of a recovery recovers only when it answers at least five seconds after its last failure. If the process is
+   * idle by then, the Cluster stays failed until the next lock. The two events still alternate if the failing shard is
+   * rarely asked, or is behind a proxy.
    */
   nodeRecovered: { readonly node: string };
   /**

@@ -50,7 +50,7 @@ export interface FailedVote {
    * answer. Absent if the node or its driver has answered with an error.
    */
   readonly reason?: "timeout" | "skipped" | "cancelled";
-  /** If the node may have forgotten locks, as after a restart: how long it abstains, in milliseconds. */
+  /** If the node may have forgotten locks, as after a restart: what is left of its pause, in milliseconds. */
   readonly quarantinedMs?: number;
 }
 

@@ -3,7 +3,7 @@ import { Deployment } from "../memory/deployment.ts";
 import { runBlock } from "./run-block.ts";
 
 const { isTemporary } = await runBlock<{ isTemporary(error: unknown): boolean }>(
-  "docs/reference/api.md",
+  "docs/start/errors.md",
   "is-temporary.ts",
 );
 

@@ -2,7 +2,7 @@ import { type Command, once, Redlock, type RedlockOptions } from "@redlatch/core
 import { expect, it } from "vitest";
 import { lose, run, Server, sleep, useFakeTimers } from "../memory/outage.ts";
 
-// The limits that "Releases during an outage" and "Large batches" in the reference state.
+// The limits that the JSDoc of `lease.release` and of `nodeTimeoutMs` states.
 
 /** Finishes work just as the server goes down. Returns for how long another process skips its work after the outage. */
 async function measureSkipping(outageMs: number, ttlMs: number): Promise<number> {

@@ -3,7 +3,7 @@ import { supervisedNode } from "@redlatch/driver";
 import { expect, it } from "vitest";
 import { run, Server, sleep, useFakeTimers } from "../memory/outage.ts";
 
-// The limit that "Slow servers" in the reference states. The adapters supervise their connections as this node does.
+// The limit that the JSDoc of `nodeTimeoutMs` states. The adapters supervise their connections as this node does.
 it.each([
   { ttlMs: 10_000, nodeTimeoutMs: 2_000, outcome: "survives" },
   { ttlMs: 30_000, nodeTimeoutMs: 6_000, outcome: "survives" },

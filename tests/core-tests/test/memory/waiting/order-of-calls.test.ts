@@ -10,7 +10,7 @@ import {
 import { expect, it, onTestFinished, vi } from "vitest";
 import { Deployment } from "../deployment.ts";
 
-// These tests pin what "Waiting for a lock" in docs/reference/limits.md says about the order of calls.
+// These tests pin what the JSDoc of `waitMs` says about the order of calls.
 
 type RunLocked = (work: () => Promise<void>) => Promise<unknown>;
 

@@ -9,7 +9,6 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { restServer, spawnScript, startServers } from "@redlatch/test-servers";
 import { expect, it, onTestFinished } from "vitest";
-import { readSection } from "../../procedures/manual.ts";
 
 /** The handshake and the reply each take this long, so that they arrive during a step. */
 const DELAY_MS = 20;
@@ -54,10 +53,8 @@ async function startDatabase(pem: { key: Buffer; cert: Buffer }) {
   return { url: `https://127.0.0.1:${port}`, token: rest.token };
 }
 
+// The advice in the JSDoc of `autoExtend`.
 it("over HTTP, long steps lose a lock or a term, unless the holder extends or the leader sleeps between them", async () => {
-  expect(readSection("reference/limits.md", "Work that blocks the event loop")).toMatch(
-    /After each such step, call `await lease\.extend\(\)`.*sleep for `nodeTimeoutMs`/,
-  );
   const { file, pem } = createCertificate();
   const { url, token } = await startDatabase(pem);
 
