@@ -53,6 +53,12 @@ it("the packed file contains nothing of the website", async () => {
   expect(files).not.toContain("apps/site");
 });
 
+it("the packed file contains no decision", async () => {
+  const files = await run(repository, "tar", ["-tzf", archive]);
+  expect(files).toContain("package/packages/core/README.md");
+  expect(files).not.toContain("/decisions/");
+});
+
 it("the packed README links only to packed files", async () => {
   const folder = createFolder();
   await run(folder, "tar", ["-xzf", archive]);
