@@ -14,16 +14,25 @@ export const copiedFiles = new Set<string>();
 /** The name under which a source file is copied. Browsers show a `.txt`, but would download a `.ts`. */
 export const copyOf = (file: string): string => `source/${file}.txt`;
 
+/** Decisions are for maintainers, so the site has neither a page nor a copy of them. */
+const DECISION = /^packages\/[^/]+\/decisions\//;
+
 /**
  * Returns where a link of the file `from` leads in the site: to a page, to the repository if its address is known, or
- * to a copy of the file.
+ * to a copy of the file. Returns undefined for a decision if the repository's address is not known.
  */
-export function resolveLink(href: string, from: string, repository: string | undefined): string {
+export function resolveLink(
+  href: string,
+  from: string,
+  repository: string | undefined,
+): string | undefined {
   if (/^(\w+:|#)/.test(href)) return href;
   const [path = "", anchor] = href.split("#");
   const file = posix.join(posix.dirname(from), path);
   if (file === "apps/playground/README.md") return playground;
-  if (file.endsWith(".md")) return `/${pageOf(file)}${anchor ? `#${anchor}` : ""}`;
+  const fragment = anchor ? `#${anchor}` : "";
+  if (DECISION.test(file)) return repository && `${repository}/blob/main/${file}${fragment}`;
+  if (file.endsWith(".md")) return `/${pageOf(file)}${fragment}`;
   if (statSync(inRepository(file)).isDirectory()) return `/${pageOf(firstPageIn(file))}`;
   if (repository) return `${repository}/blob/main/${file}`;
   copiedFiles.add(file);
@@ -43,9 +52,16 @@ export function rewriteLinks(markdown: MarkdownRenderer, repository: string | un
     const from: string | undefined = env.realPath ?? env.path;
     if (!from) return;
     const file = posix.relative(inRepository(), from);
-    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+    const inline = tokens.flatMap(({ children }) => children ?? []);
+    for (const [index, token] of inline.entries()) {
       if (token.type !== "link_open") continue;
       const target = resolveLink(token.attrGet("href") ?? "", file, repository);
+      if (!target) {
+        // Only the text of the link remains.
+        token.hidden = true;
+        inline.slice(index).find(({ type }) => type === "link_close")!.hidden = true;
+        continue;
+      }
       token.attrSet("href", target);
       // Without a target, VitePress would look for a page of its own there.
       if (target === playground) token.attrSet("target", "_self");

@@ -16,7 +16,7 @@ export const search: NonNullable<DefaultTheme.Config["search"]> = {
       searchOptions: {
         // VitePress copies this function into the pages, so it can use nothing from outside.
         boostDocument: (address, _term, section) => {
-          if (/\/(decisions|benchmarks|core-tests)\//.test(address)) return 0.3;
+          if (/\/(benchmarks|core-tests)\//.test(address)) return 0.3;
           if (/\/(start\/locking|reference\/api)\.html/.test(address)) return 3;
           const { titles } = section as { readonly titles: readonly string[] };
           return titles.length === 0 ? 2 : 1; // the beginning of a page, which bears its title

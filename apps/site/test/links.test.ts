@@ -1,9 +1,11 @@
 import { readdirSync } from "node:fs";
+import { createMarkdownRenderer, disposeMdItInstance } from "vitepress";
 import { expect, it } from "vitest";
+import { inRepository } from "../../../scripts/repository.mjs";
 import { basePath } from "../src/base-path.ts";
-import { resolveLink } from "../src/links.ts";
+import { resolveLink, rewriteLinks } from "../src/links.ts";
 import { pageOf } from "../src/pages.ts";
-import { fileAt, pages, readPage } from "./website.ts";
+import { fileAt, files, pages, readPage } from "./website.ts";
 
 const documentation = pages.filter((page) => !page.startsWith("playground/"));
 
@@ -38,15 +40,34 @@ it.each(documentation)("nothing is loaded from another website: %s", (page) => {
   expect(loaded.filter((address) => !address.startsWith("data:") && !fileAt(address))).toEqual([]);
 });
 
-it("the sidebar lists every page of docs, except for the decisions", () => {
+it("the sidebar lists every page of docs", () => {
   const [sidebar = ""] = readPage("reference/api.html").split("<main");
   const linked = new Set(attributesOf(sidebar, "href").map(fileAt));
   const docs = readdirSync(new URL("../../../docs", import.meta.url), { recursive: true });
   const documents = docs.map(String).filter((file) => file.endsWith(".md"));
   expect(documents).toContain("guides/fencing.md");
   const isMissing = (file: string) => !linked.has(pageOf(`docs/${file}`).replace(/md$/, "html"));
-  const decisions = documents.filter((file) => /^why\/decisions\/(?!README)/.test(file));
-  expect(documents.filter(isMissing)).toEqual(decisions);
+  expect(documents.filter(isMissing)).toEqual([]);
+});
+
+it("the website has neither a page nor a copy of a decision", () => {
+  expect([...files].filter((file) => file.includes("decisions"))).toEqual([]);
+});
+
+it("a link to a decision leads to the repository, or becomes text if its address is not known", async () => {
+  const href = "packages/core/decisions/local-queue.md#a-batch-skips-eight-tickets";
+  const render = async (repository?: string) => {
+    // VitePress would otherwise return the renderer that it has created before.
+    disposeMdItInstance();
+    const markdown = await createMarkdownRenderer(inRepository(), {
+      config: (renderer) => rewriteLinks(renderer, repository),
+    });
+    return markdown.render(`A [streak](${href}) ends.`, { path: inRepository("ARCHITECTURE.md") });
+  };
+  expect(await render("https://example.com/redlatch")).toContain(
+    `<a href="https://example.com/redlatch/blob/main/${href}"`,
+  );
+  expect(await render()).toBe("<p>A streak ends.</p>\n");
 });
 
 it("no page is in the sidebar twice", () => {

@@ -5,7 +5,11 @@ import type { Page } from "playwright-core";
 import { basePath } from "../src/base-path.ts";
 
 const dist = fileURLToPath(new URL("../dist/", import.meta.url));
-const files = new Set(readdirSync(dist, { recursive: true, encoding: "utf8" }));
+
+/** All files and folders of the website. */
+export const files: ReadonlySet<string> = new Set(
+  readdirSync(dist, { recursive: true, encoding: "utf8" }),
+);
 
 /** Where a browser finds the start page. */
 export const ADDRESS = `http://redlatch.test${basePath}`;

@@ -40,7 +40,7 @@ export const nodeForgets: Story = {
 export const nodeForgetsWithGuard: Story = {
   id: "guard",
   title: "… with the guard",
-  guide: { title: "The restart guard", path: "operations/restart-guard.html#how-it-works" },
+  guide: { title: "The restart guard", path: "operations/restarts.html#with-the-restart-guard" },
   conditions: { ...CONDITIONS, restartGuard: true },
   steps: [
     ...FORGET,
