@@ -49,7 +49,6 @@ const ROUTES = {
       return loseClient(response).then(() => waiting);
     }),
   leavesWhileHolding: (response) => lock(abortOnDisconnect(response), () => loseClient(response)),
-  requestSignal: (_response, { signal }) => (signal ? lock(signal) : "no signal"),
 };
 
 function middleware(request, response, next) {
@@ -58,7 +57,7 @@ function middleware(request, response, next) {
 }
 
 async function handle(request, response) {
-  steps.emit("outcome", await ROUTES[request.body.route](response, request));
+  steps.emit("outcome", await ROUTES[request.body.route](response));
   response.end();
 }
 

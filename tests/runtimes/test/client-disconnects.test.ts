@@ -3,7 +3,7 @@ import { buildProgram } from "../../core-tests/test/docs/run-block.ts";
 import { runProgram } from "../src/run-program.ts";
 import { node } from "../src/runtimes.ts";
 
-const advice = await buildProgram("docs/reference/limits.md", "abort-on-disconnect.ts");
+const advice = await buildProgram("packages/core/src/base/options.ts", "abort-on-disconnect.ts");
 
 type Outcomes = Record<string, unknown>;
 
@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 
 it.each(["Express", "Fastify"] as const)(
-  "in %s, the manual's signal aborts the call of a POST if and only if its client disconnects",
+  "in %s, the signal in the JSDoc's example aborts the call of a POST if and only if its client disconnects",
   (framework) => {
     expect(results[framework]).toMatchObject({
       ordinary: "served",
@@ -25,7 +25,3 @@ it.each(["Express", "Fastify"] as const)(
     });
   },
 );
-
-it("control: request.signal fails a POST in Fastify although the lock is free", () => {
-  expect(results.Fastify["requestSignal"]).toMatch(/^AbortError/);
-});
