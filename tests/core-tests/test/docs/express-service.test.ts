@@ -152,29 +152,25 @@ it.each(SIGNAL_PAIRS)(
   },
 );
 
-it(
-  "the Express service finishes its shutdown although Ctrl-C has stopped the reader of its log",
-  async () => {
-    const log =
-      'for (const line of "abc") await sleep(10, [console.log(line), console.error(line)]);';
-    const edit = (code: string) =>
-      `${editText(code, ["await redlock.close(", `${log} $&`])} console.log("ready");`;
-    const env = { REDIS_URL: url, PORT: String(await freePort()) };
-    program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
-    await once(program.stdout, "data");
-    program.stdout.destroy();
-    program.stderr.destroy();
-    program.kill("SIGINT");
-    expect(await once(program, "exit")).toEqual([0, null]);
-  },
-);
+it("the Express service finishes its shutdown although Ctrl-C has stopped the reader of its log", async () => {
+  const log =
+    'for (const line of "abc") await sleep(10, [console.log(line), console.error(line)]);';
+  const edit = (code: string) =>
+    `${editText(code, ["await redlock.close(", `${log} $&`])} console.log("ready");`;
+  const env = { REDIS_URL: url, PORT: String(await freePort()) };
+  program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], env);
+  await once(program.stdout, "data");
+  program.stdout.destroy();
+  program.stderr.destroy();
+  program.kill("SIGINT");
+  expect(await once(program, "exit")).toEqual([0, null]);
+});
 
-it(
-  "the Express service throws without REDIS_URL, instead of locking on its own machine",
-  async () => {
-    const stub = 'class Redis { constructor() { throw new Error("it connects"); } }';
-    const edit = (code: string) => editText(code, [/^import .* from "ioredis";$/m, stub]);
-    program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], { REDIS_URL: "" });
-    expect(await text(program.stderr)).toContain("Error: REDIS_URL is missing");
-  },
-);
+it("the Express service throws without REDIS_URL, instead of locking on its own machine", async () => {
+  const stub = 'class Redis { constructor() { throw new Error("it connects"); } }';
+  const edit = (code: string) => editText(code, [/^import .* from "ioredis";$/m, stub]);
+  program = spawnScript(await buildProgram(GUIDE, "express-server.ts", edit), [], {
+    REDIS_URL: "",
+  });
+  expect(await text(program.stderr)).toContain("Error: REDIS_URL is missing");
+});
