@@ -435,6 +435,24 @@ it.each([0, 150])(
   },
 );
 
+// This is a limit that the JSDoc of `forceRelease` states.
+it.each([
+  { holder: "has not noticed", delayMs: 100, keys: [expect.any(String)] },
+  { holder: "has noticed", delayMs: 5_000, keys: [null] },
+])(
+  "a lock that another process released by force comes back at a restart only if its holder is unaware: it $holder",
+  async ({ delayMs, keys }) => {
+    const setup = new CheckedSetup();
+    const { finish } = await setup.startWork({ ttlMs: 10_000 });
+    expect(await setup.run(setup.redlock().forceRelease("a"))).toBe("released");
+    await setup.clock.advance(delayMs);
+    await setup.restart();
+    await setup.clock.advance(1_000);
+    expect(setup.values()).toEqual(keys);
+    await finish();
+  },
+);
+
 it("work that returns before the reading arrives leaves no key", async () => {
   const setup = new CheckedSetup();
   const { lease, finish } = await setup.startWork();
