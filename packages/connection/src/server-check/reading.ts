@@ -86,7 +86,10 @@ function parseRun(info: string, sentMs: number, answeredMs: number): Run | undef
 const hasStartedEmpty = (info: string): boolean =>
   readField(info, "rdb_last_load_keys_loaded") === "0" && readField(info, "aof_enabled") === "0";
 
-/** A rewrite also gives the file a size. A server that is or was a replica has its data from its master. */
+/**
+ * A rewrite also gives the file a size. A server that is or was a replica has its data from its master. With
+ * `aof-use-rdb-preamble no`, Redis 7 writes an empty base file for an empty server, which looks like no file.
+ */
 const hasLoadedAof = (info: string): boolean =>
   Number(readField(info, "aof_base_size")) > 0 &&
   readField(info, "aof_last_rewrite_time_sec") === "-1" &&
