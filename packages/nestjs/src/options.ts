@@ -3,12 +3,42 @@ import type { RedisNode, RedlockOptions } from "@redlatch/core";
 
 /** The options of a `Redlock`, its nodes, and how to shut it down. */
 export interface RedlockModuleOptions extends RedlockOptions {
-  /** One node for each independent Redis master, from any adapter. */
+  /**
+   * One node for each independent Redis master, from any adapter.
+   *
+   * @example
+   * ```ts
+   * // with-several-servers.ts
+   * import { Redis } from "ioredis";
+   * import { ioredisNode } from "@redlatch/ioredis";
+   * import { RedlockModule } from "@redlatch/nestjs";
+   *
+   * export const locks = RedlockModule.forRootAsync({
+   *   useFactory() {
+   *     const urls = process.env["REDIS_URLS"];
+   *     if (!urls) throw new Error("REDIS_URLS is missing: redis://host:port, with commas");
+   *     const clients = urls
+   *       .split(",")
+   *       .filter(Boolean)
+   *       .map((url) => new Redis(url));
+   *     return {
+   *       nodes: clients.map((client) => ioredisNode(client)),
+   *       disconnect: () => clients.forEach((client) => client.disconnect()),
+   *     };
+   *   },
+   * });
+   * ```
+   */
   readonly nodes: readonly RedisNode[];
-  /** Closes your Redis clients. The module calls it once, after it has closed the Redlock, and awaits its result. */
+  /**
+   * Closes your Redis clients. The module calls it once, after it has closed the Redlock, awaits it, and logs its
+   * error. Avoid ioredis' `quit()` and node-redis' `close()`, which wait for a server that hangs.
+   */
   readonly disconnect?: (() => unknown) | undefined;
   /**
-   * How long running work may continue at shutdown before its signal aborts, from 0 to Infinity milliseconds.
+   * How long running callbacks and locked methods may continue at shutdown before their signal aborts, from 0 to
+   * Infinity milliseconds. The module calls `close({ drain: true, graceMs })` in its `onApplicationShutdown` hook. Nest
+   * waits for requests and queue jobs before that hook, without a time limit.
    *
    * @defaultValue 5_000
    */
@@ -19,7 +49,30 @@ export interface RedlockModuleOptions extends RedlockOptions {
 export interface RedlockModuleAsyncOptions {
   /** Returns the options, or a promise of them. Its arguments are the providers in `inject`. */
   readonly useFactory: FactoryProvider<RedlockModuleOptions>["useFactory"];
-  /** The tokens of the providers that `useFactory` needs. They must not come from a module that has or injects a queue. */
+  /**
+   * The tokens of the providers that `useFactory` needs. They must not come from a module that has or injects a queue.
+   * If one does, have the factory create its own client, or move that provider to a module that injects no queue.
+   *
+   * Give the module its own copy of an injected client, because locks fail as soon as another module closes the
+   * original.
+   *
+   * @example
+   * ```ts
+   * // with-client.ts
+   * import { Redis } from "ioredis";
+   * import { ioredisNode } from "@redlatch/ioredis";
+   * import { RedlockModule } from "@redlatch/nestjs";
+   *
+   * export const locks = RedlockModule.forRootAsync({
+   *   // Unless a global module provides `Redis`, also add that module as `imports`.
+   *   inject: [Redis],
+   *   useFactory(shared: Redis) {
+   *     const redis = shared.duplicate();
+   *     return { nodes: [ioredisNode(redis)], disconnect: () => redis.disconnect() };
+   *   },
+   * });
+   * ```
+   */
   readonly inject?: FactoryProvider["inject"];
   /** The modules that export those providers, unless they are global. */
   readonly imports?: ModuleMetadata["imports"];

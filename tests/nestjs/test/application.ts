@@ -23,6 +23,10 @@ let importCount = 0;
 export const importBlock = <Exports>(name: string, edit?: (code: string) => string) =>
   runBlock<Exports>("docs/guides/nestjs.md", name, `${CACHE}/${importCount++}`, edit);
 
+/** Imports an example from the JSDoc in a source file of the package. */
+export const importExample = <Exports>(file: string, name: string) =>
+  runBlock<Exports>(`packages/nestjs/src/${file}`, name, `${CACHE}/${importCount++}`);
+
 /** Applies decorators as TypeScript does if they are written in this order. */
 export function decorate({ prototype }: Type, method: string, ...decorators: unknown[]): void {
   const descriptor = Object.getOwnPropertyDescriptor(prototype, method);

@@ -59,8 +59,8 @@ describe.each(VERSIONS)("Nest $nest", ({ nest, schedule }) => {
     expect(await start("crud.mjs", "cjs")).toBe("the override, under the lock orders\n");
   });
 
-  it("with the reference's advice, Suites builds a class with a job", async () => {
-    const [advice] = /(?<=`)\.mock\(Redlock\)[^`]+/.exec(readDocument("docs/reference/nestjs.md"))!;
+  it("with the guide's advice, Suites builds a class with a job", async () => {
+    const [advice] = /(?<=`)\.mock\(Redlock\)[^`]+/.exec(readDocument("docs/guides/nestjs.md"))!;
     const spec = readFileSync(join(project, "suites.spec.cjs"), "utf8");
     expect(spec.replace(/\n +/g, "")).toContain(advice);
     const jest = ["--experimental-vm-modules", "node_modules/jest/bin/jest.js"];
