@@ -312,7 +312,7 @@ it("doctor fits its findings into a terminal, and keeps each on one line in a pi
 });
 
 it.each([80, 40, 20])("in %i columns, doctor breaks lines only between words", (columns) => {
-  const message = "is wrong, see docs/operations/failover.md#no-second-holder-after-a-failover now";
+  const message = "is wrong, see docs/operations.md#no-second-holder-after-a-failover now";
   const findings: Finding[] = [{ check: "clock", node: "10.0.0.1:7000", level: "error", message }];
   const text = reportText(findings, columns);
   expect(text.split(/\s+/)).toEqual(reportText(findings).split(/\s+/));
@@ -383,7 +383,12 @@ it("doctor warns of a server with replicas, says that minReplicas has a price, a
       "warning",
       expect.stringMatching(/minReplicas is 0.*two holders despite the default pause.*has a price/),
     ],
-    ["ok", expect.stringMatching(/held locks expire.*only under the conditions in .*failover\.md/)],
+    [
+      "ok",
+      expect.stringMatching(
+        /held locks expire.*only under the conditions in .*operations\.md#no-second-holder/,
+      ),
+    ],
     [
       "warning",
       expect.stringMatching(/two holders.*guard cannot stop an old master.*minReplicas to 1/),

@@ -16,22 +16,28 @@ const page = readFileSync(
 const text = [page, await helpOf("run"), await helpOf("elect")].join("\n");
 /** All command lines that run another command, also those in YAML lists. */
 const commandLines = text
-  .replace(/,\n +/g, ", ")
+  .replace(/\n +args:/g, "")
   .split("\n")
   .map((line) => line.replace(/[[\]",`]/g, ""))
   .flatMap((line) => /redlatch(?:\/cli)? ((?:run|elect) .*-- .+)$/.exec(line)?.[1] ?? [])
   .filter((line) => !line.includes("COMMAND"));
 
 it("the documentation has a recipe for cron, systemd, Kubernetes and CI", () => {
+  expect(commandLines).toContainEqual(expect.stringContaining("sh -c ./backup.sh"));
   const recipes = commandLines.filter((line) => /backup|deploy-production/.test(line));
   expect(recipes.length).toBeGreaterThanOrEqual(5);
 });
 
-it.each(commandLines)("redlatch understands an example of its documentation: %s", async (line) => {
-  const terminal = captureTerminal();
-  await run(line.split(/ +/), terminal);
-  expect(terminal.text()).toMatch(/^error: (which Redis servers\?|--nodes-file: ENOENT)/);
-});
+it.each(commandLines)(
+  "redlatch understands an example of its documentation, with and without a restart guard: %s",
+  async (line) => {
+    for (const environment of [{}, { REDLATCH_RESTART_GUARD: "30s" }]) {
+      const terminal = captureTerminal();
+      await run(line.split(/ +/), { ...terminal, environment });
+      expect(terminal.text()).toMatch(/^error: (which Redis servers\?|--nodes-file: ENOENT)/);
+    }
+  },
+);
 
 it.each(["demo", "doctor", "elect", "list", "release", "run", "status", "watch"])(
   "the examples of %s --help have no single quotes, which Windows' cmd does not remove",

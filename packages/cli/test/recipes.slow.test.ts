@@ -3,24 +3,37 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect } from "node:net";
 import { delimiter, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { createServer } from "node:tls";
 import { editText, startServers } from "@redlatch/test-servers";
 import { describe, it, type TestContext } from "vitest";
 import { parseDuration } from "../src/arguments/duration.ts";
 import { cli, folder } from "./bundle.ts";
 
+const MARKER = "restart-guard:lock:";
+
 const readPage = (page: string) =>
   readFileSync(new URL(`../../../docs/${page}`, import.meta.url), "utf8");
 
-/** Returns the `redlatch run` of a recipe, up to its `--`, as a line for a shell. */
-function readRecipe(heading: string): string {
-  const [, section = ""] = readPage("reference/command-line.md").split(`### ${heading}\n`);
-  const words = section.replace(/[[\]",]/g, "").replace(/\s+/g, " ");
-  return /redlatch run .*? --(?= )/.exec(words)![0];
+/** Returns what the first group of `pattern` matches in the section of a recipe. */
+function readRecipe(heading: string, pattern: RegExp): string {
+  const [, rest = ""] = readPage("reference/command-line.md").split(`### ${heading}\n`);
+  const [section = ""] = rest.split("\n##");
+  const [, text] = pattern.exec(section) ?? [];
+  if (text === undefined) throw new Error(`The recipe "${heading}" does not match ${pattern}`);
+  return text;
 }
 
+/** Returns a list in the YAML of the recipe for Kubernetes as words for a shell. */
+const readList = (name: string) =>
+  readRecipe("Kubernetes CronJob", new RegExp(`${name}: \\[(.*)\\]`)).replaceAll(",", "");
+
 /** Starts a server, and creates a folder for the machines. They find `redlatch` and these scripts on their PATH. */
-async function createSite(test: TestContext, scripts: Readonly<Record<string, string>> = {}) {
+async function createSite(
+  test: TestContext,
+  scripts: Readonly<Record<string, string>>,
+  guard = "",
+) {
   const pool = await startServers(1);
   test.onTestFinished(() => pool.stop());
   const server = pool.servers[0]!;
@@ -29,77 +42,148 @@ async function createSite(test: TestContext, scripts: Readonly<Record<string, st
   const redlatch = `exec "${process.execPath}" "${cli}" "$@"`;
   for (const [name, script] of Object.entries({ redlatch, ...scripts }))
     writeFileSync(join(cwd, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
-  const env = { PATH: cwd + delimiter + process.env["PATH"], REDIS_URL: server.url };
+  const env = {
+    PATH: cwd + delimiter + process.env["PATH"],
+    REDIS_URL: server.url,
+    REDLATCH_RESTART_GUARD: guard,
+  };
+  /** Runs a line in a shell, and resolves with its exit code. */
+  async function run(line: string): Promise<number> {
+    const [code] = await once(spawn("sh", ["-c", line], { cwd, env, stdio: "ignore" }), "exit");
+    return code;
+  }
   return {
     server,
-    /** Runs a line in a shell, and resolves with its exit code. */
-    async run(line: string): Promise<number> {
-      const [code] = await once(spawn("sh", ["-c", line], { cwd, env, stdio: "ignore" }), "exit");
-      return code;
+    run,
+    /** Begins the pause of the restart guard, and ends it by moving its beginning back. */
+    async skipPause(): Promise<void> {
+      if (!guard) return;
+      await run("redlatch status any");
+      const [setup, beganMs] = String(await server.command("GET", MARKER)).split(" ");
+      await server.command("SET", MARKER, `${setup} ${Number(beganMs) - 60_000}`);
     },
     readLog: () => readFileSync(join(cwd, "log"), { encoding: "utf8", flag: "a+" }),
   };
 }
 
-const BACKUP = { backup: "echo done >>log" };
+const CRON = editText(readRecipe("cron", /^0 3 \* \* \* (.*)/m), ["/etc/redlatch-nodes", "nodes"]);
+const SYSTEMD = editText(readRecipe("systemd timers", /^ExecStart=(.*)/m), [
+  /\/usr\/local\/bin\//g,
+  "",
+]);
+const KUBERNETES = `${readList("command")} ${readList("args")}`;
+const CI = readRecipe("CI", /run: npx --no -- (.*)/);
 
-/** Kubernetes has to wait for its lock, so its recipe runs this many times faster. */
+/** The job of all recipes. The variable JOB can replace what it does. */
+const JOB = 'if [ -n "$JOB" ]; then eval "$JOB"; else echo done >>log; fi';
+/** The `sleep` of the recipe for Kubernetes returns immediately. */
+const JOBS = { "backup.sh": JOB, "deploy.sh": JOB, sleep: "exit 0" };
+
+/** Where Kubernetes has to wait for its lock, its recipe runs this many times faster. */
 const SPEED = 30;
-const speedUp = (recipe: string) =>
-  editText(recipe, [/\b\d+[smh]\b/g, (time) => `${parseDuration(time) / SPEED}ms`]);
+const FAST_KUBERNETES = editText(KUBERNETES, [
+  /(?<=--wait )\w+/,
+  (time) => `${parseDuration(time) / SPEED}ms`,
+]);
 
-const CRON = editText(readRecipe("cron"), ["/etc/redlatch-nodes", "nodes"]);
-const SYSTEMD = readRecipe("systemd timers");
-const KUBERNETES = speedUp(readRecipe("Kubernetes CronJob"));
+/** How far apart the manual allows the clocks of the machines to be. */
+const CLOCK_DIFFERENCE_MS = 10_000;
+const TIMER_ACCURACY_MS = parseDuration(readRecipe("systemd timers", /^AccuracySec=(.*)/m));
+
+const TIMERS = [
+  { name: "cron", recipe: CRON, lateMs: CLOCK_DIFFERENCE_MS, skipped: 0 },
+  {
+    name: "systemd",
+    recipe: SYSTEMD,
+    lateMs: CLOCK_DIFFERENCE_MS + TIMER_ACCURACY_MS,
+    skipped: 75,
+  },
+];
+const SCHEDULERS = [...TIMERS, { name: "Kubernetes", recipe: KUBERNETES }];
 
 describe.concurrent.for([
-  { name: "cron", recipe: CRON, key: "lock:nightly-backup", lateMs: 10_000, skipped: 0 },
-  { name: "systemd", recipe: SYSTEMD, key: "lock:nightly-backup", lateMs: 60_000, skipped: 75 },
-  {
-    name: "Kubernetes",
-    recipe: KUBERNETES,
-    key: "lock:backup",
-    lateMs: 60_000 / SPEED,
-    skipped: 0,
-  },
-])("$name", ({ name, recipe, key, lateMs, skipped }) => {
-  it(`the recipe for ${name} does not repeat a short job on a machine that starts late`, async (test) => {
-    const { server, run, readLog } = await createSite(test, BACKUP);
-    test.expect(await run(`${recipe} backup`)).toBe(0);
-    // This lets the time pass for the lock.
-    await server.command(
-      "PEXPIRE",
-      key,
-      String(Number(await server.command("PTTL", key)) - lateMs),
-    );
-    test.expect(await run(`${recipe} backup`)).toBe(skipped);
+  { guard: "", mode: "without a restart guard" },
+  { guard: "30s", mode: "with a restart guard of 30 s" },
+])("$mode", ({ guard, mode }) => {
+  async function createReadySite(test: TestContext, scripts = JOBS) {
+    const site = await createSite(test, scripts, guard);
+    await site.skipPause();
+    return site;
+  }
+
+  it.for(TIMERS)(
+    `${mode}, the recipe for $name does not repeat a short job on a machine that starts late`,
+    async ({ recipe, lateMs, skipped }, test) => {
+      const { server, run, readLog } = await createReadySite(test);
+      test.expect(await run(recipe)).toBe(0);
+      // This lets the time pass for the lock.
+      const leftMs = Number(await server.command("PTTL", "lock:nightly-backup"));
+      await server.command("PEXPIRE", "lock:nightly-backup", String(leftMs - lateMs));
+      test.expect(await run(recipe)).toBe(skipped);
+      test.expect(readLog()).toBe("done\n");
+    },
+  );
+
+  it(`${mode}, the recipe for Kubernetes does not repeat a short job in a pod that starts a minute late`, async (test) => {
+    const fastSleep = `exec /bin/sleep $(($1 / ${SPEED}))`;
+    const { run, readLog } = await createReadySite(test, { ...JOBS, sleep: fastSleep });
+    const first = run(FAST_KUBERNETES);
+    await test.expect.poll(readLog).toBe("done\n");
+    await sleep(60_000 / SPEED);
+    test.expect(await Promise.all([first, run(FAST_KUBERNETES)])).toEqual([0, 0]);
     test.expect(readLog()).toBe("done\n");
   });
 
-  it(`the recipe for ${name} reports a job that hangs, and lets the next one run`, async (test) => {
-    const { run, readLog } = await createSite(test, BACKUP);
-    const impatient = editText(recipe, [/--max-time \w+/, "--max-time 200ms"]);
-    test.expect(await run(`${impatient} sleep 20`)).toBe(124);
-    test.expect(await run(`${recipe} backup`)).toBe(0);
+  it(`${mode}, the recipe for Kubernetes runs the job in the replacement of a pod that was killed with its lock`, async (test) => {
+    const { server, run, readLog } = await createReadySite(test);
+    // The old pod has had its grace period, and its last extension lasts for a TTL.
+    await server.command("SET", "lock:backup", "old pod", "PX", String(60_000 / SPEED));
+    test.expect(await run(FAST_KUBERNETES)).toBe(0);
     test.expect(readLog()).toBe("done\n");
+  });
+
+  it.for(SCHEDULERS)(
+    `${mode}, the recipe for $name reports a job that fails or hangs, and lets the next one run`,
+    async ({ recipe }, test) => {
+      const { run, readLog } = await createReadySite(test);
+      test.expect(await run(`JOB="exit 3" ${recipe}`)).toBe(3);
+      const impatient = editText(recipe, [/--max-time \w+/, "--max-time 200ms"]);
+      test.expect(await run(`JOB="/bin/sleep 20" ${impatient}`)).toBe(124);
+      test.expect(await run(recipe)).toBe(0);
+      test.expect(readLog()).toBe("done\n");
+    },
+  );
+
+  it(`${mode}, the recipe for CI lets two deployments take turns`, async (test) => {
+    const { run, readLog } = await createReadySite(test);
+    const deploy = () => run(`JOB="echo begin >>log; /bin/sleep 1; echo end >>log" ${CI}`);
+    test.expect(await Promise.all([deploy(), deploy()])).toEqual([0, 0]);
+    test.expect(readLog()).toBe("begin\nend\nbegin\nend\n");
   });
 });
 
-it.concurrent("the recipe for Kubernetes runs the job in the replacement of a pod that was killed with its lock", async (test) => {
-  const { server, run, readLog } = await createSite(test, BACKUP);
-  // The old pod has had its grace period, and its last extension lasts for a TTL.
-  await server.command("SET", "lock:backup", "old pod", "PX", String(60_000 / SPEED));
-  test.expect(await run(`${KUBERNETES} backup`)).toBe(0);
+it.concurrent.for(TIMERS)(
+  "with the recipe for $name, one of two machines runs the job after the guard's pause on a new server",
+  async ({ recipe, lateMs, skipped }, test) => {
+    const { run, readLog } = await createSite(test, JOBS, "30s");
+    const codes = await Promise.all([run(recipe), sleep(lateMs).then(() => run(recipe))]);
+    test.expect(codes.toSorted()).toEqual([0, skipped]);
+    test.expect(readLog()).toBe("done\n");
+  },
+);
+
+it.concurrent("the recipe for Kubernetes runs the job after the guard's pause on a new server", async (test) => {
+  const { run, readLog } = await createSite(test, JOBS, "30s");
+  test.expect(await run(KUBERNETES)).toBe(0);
   test.expect(readLog()).toBe("done\n");
 });
 
-it.concurrent("the recipe for systemd exits with 64 under a restart guard of 30 s, and runs under a prefix without a guard", async (test) => {
-  const { run, readLog } = await createSite(test, BACKUP);
-  const guarded = `REDLATCH_RESTART_GUARD=30s ${SYSTEMD} backup`;
-  test.expect(await run(guarded)).toBe(64);
-  // This begins the quarantine of the application's prefix.
-  await run("REDLATCH_RESTART_GUARD=30s redlatch status any");
-  test.expect(await run(`REDLATCH_KEY_PREFIX=jobs: ${SYSTEMD} backup`)).toBe(0);
+it.concurrent("with --min-hold instead of its sleep, the recipe for Kubernetes keeps the lock, but only without a restart guard", async (test) => {
+  const { run, readLog } = await createSite(test, JOBS);
+  const option = readRecipe("Kubernetes CronJob", /`(--min-hold \w+)`/);
+  const recipe = editText(FAST_KUBERNETES, [/ && sleep \d+/, ""], ["--wait", `${option} --wait`]);
+  test.expect(await run(`REDLATCH_RESTART_GUARD=30s ${recipe}`)).toBe(64);
+  test.expect([await run(recipe), await run(recipe)]).toEqual([0, 0]);
   test.expect(readLog()).toBe("done\n");
 });
 

@@ -7,7 +7,7 @@ import {
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { callRedlatch } from "./call-redlatch.ts";
 
-// The manual says that no command can connect to twemproxy. If one learns to, update docs/operations/failover.md.
+// The manual says that no command can connect to twemproxy. If one learns to, update docs/operations.md.
 
 let pool: ServerPool;
 let proxy: Companion;

@@ -8,13 +8,15 @@ const HELP = `
 Workers compete for one lock. Each reads a counter, pauses, and writes it back plus one. Without a
 lock, such updates get lost. Meanwhile one node is killed and another one hangs, and both come back.
 At the end the demo compares the counter with the number of updates, and repeats the race without
-the lock.
+the lock. A killed embedded node loses its keys, and stays down until its leases have expired.
 
 All workers and the counter are in one process, but each worker has its own Redlock object, and with
 --nodes its own connections. Only the lock keeps them apart.
 
 With --nodes your servers are not touched: to "kill" or "hang" one, the demo refuses its own commands
 or holds them back. It uses one key, lock:redlatch-demo:<random>, and removes it at the end.
+
+Set NO_COLOR to turn colours off.
 
 Exit code: 0 if the proof holds, 1 if not or on an error, 2 for wrong usage, 130 after Ctrl-C.
 

@@ -33,7 +33,9 @@ const DESCRIPTION = `Run a command on one of several machines, and on another on
 
 Waits until this process is elected, and runs the command as long as it leads. When the command ends, another process can be elected, and redlatch exits. Let a supervisor like systemd start it again.
 
-The command's children end with it, but on Windows they may keep running. Start a daemon with setsid -f, so that it lives on.`;
+The command's children end with it, but on Windows they may keep running. Start a daemon with setsid -f, so that it lives on.
+
+While too many servers are nearly full, this process stays a standby. It prints the reason after four times --ttl, or immediately with --verbose.`;
 
 const HELP = `
 Exit code:

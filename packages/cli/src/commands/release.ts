@@ -29,7 +29,7 @@ Exit code:
   0    released, or nobody held it
   1    not released: another token, a semaphore, or you said no
   64   wrong usage
-  69   too many servers timed out, failed or are in quarantine
+  69   too many servers timed out, failed, or pause after a restart
 
 Examples:
   redlatch release nightly-backup

@@ -41,14 +41,17 @@ const DESCRIPTION = `Run a command under a lock, unless somebody else holds it.
 
 The lock is extended while the command runs. If the servers cannot be reached for too long, the command is stopped before anybody else can have the lock: first by SIGTERM, then by SIGKILL.
 
-The command's children end with it, but on Windows they may keep running. Start a daemon with setsid -f, so that it lives on. A process of another user cannot be killed, so the lock is kept until it has ended.`;
+The command's children end with it, but on Windows they may keep running. Start a daemon with setsid -f, so that it lives on. A process of another user cannot be killed, so the lock is kept until it has ended.
+
+If the lock is taken, run says so only in a terminal, or with --wait or --verbose, because cron mails every line.`;
 
 const HELP = `
 Exit code:
   that of the command, or 128 + the signal that ended it
   1    any other error, such as a missing permission for fencing tokens
   64   wrong usage
-  69   too many servers timed out, failed, are full or in quarantine: the command was not started
+  69   too many servers timed out, failed, are nearly full,
+       or pause after a restart: the command was not started
   70   the lock was lost while the command ran
   75   somebody else holds the lock (see --held-exit-code)
   78   other clients use other servers: the command was not started (see --on-node-list-mismatch)
@@ -80,7 +83,7 @@ export function runCommand(
     .argument("<resource>", "the name of the lock", lockName)
     .option(
       "-w, --wait <duration>",
-      "how long to wait for the lock (default: 0s, but up to 2m for servers in quarantine)",
+      "how long to wait for the lock (default: 0s, but up to 2m for the pause of a restart guard)",
       parseDuration,
     )
     .addOption(
@@ -92,13 +95,13 @@ export function runCommand(
     )
     .option(
       "--permits <count>",
-      "let this many commands run at the same time",
+      "let this many commands run at the same time. Commands without this option use a separate lock",
       integer(1, MOST_PERMITS),
     )
     .addOption(
       new Option(
         "-s, --shared",
-        "run beside other commands with --shared, but no others",
+        "run beside other commands with --shared, but no others. No new one starts while a command waits for the exclusive lock",
       ).conflicts("permits"),
     )
     .option("--no-fencing", "take the lock without a fencing token, for servers that deny those")

@@ -14,12 +14,18 @@ interface StatusOptions extends NodeOptions {
   readonly json?: boolean;
 }
 
+const DESCRIPTION = `Say who holds a lock, since when and for how long. Changes nothing.
+
+Prints "since unknown" if the lock has no fencing token, or while the library's minHoldMs keeps it beyond its TTL. The --min-hold of run does not hide the time.
+
+Also lists the readers of a read-write lock, and the permits of a semaphore. If no lock has the name, it searches all 1,000 possible permits, with one command for each. status and release also take a single permit, such as "{payment-api}#0".`;
+
 const HELP = `
 Exit code:
   0    the servers answered, and --expect is right
   1    --expect is wrong
   64   wrong usage
-  69   too many servers timed out, failed or are in quarantine
+  69   too many servers timed out, failed, or pause after a restart
 
 Examples:
   redlatch status nightly-backup
@@ -34,7 +40,7 @@ export function statusCommand(
 ): void {
   command
     .summary("say who holds a lock, since when and for how long")
-    .description("Say who holds a lock, since when and for how long. Changes nothing.")
+    .description(DESCRIPTION)
     .usage("[options] RESOURCE")
     .showHelpAfterError("usage: redlatch status [options] RESOURCE")
     .argument("<resource>", "the name of the lock", nonEmpty)

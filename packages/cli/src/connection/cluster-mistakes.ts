@@ -1,7 +1,12 @@
 import { reasonText } from "../errors/reason.ts";
 import type { Address } from "./address.ts";
 
-/** With the database in its address, a command could lock elsewhere in a Cluster than the application. */
+/**
+ * With the database in its address, a command could lock elsewhere in a Cluster than the application. Commands then
+ * exit with 64, and `doctor` reports an error. If the other addresses are a majority, or the Cluster answers only
+ * later, it counts as a server that fails. A Cluster of Redis has no databases, so a database in its address has no
+ * effect.
+ */
 export class ClusterDatabaseError extends Error {
   readonly code = "NOT_SENT";
 }

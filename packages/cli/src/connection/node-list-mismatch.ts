@@ -9,7 +9,11 @@ import type { Environment, Terminal } from "../terminal/terminal.ts";
 
 export type MismatchAction = NonNullable<RedlockOptions["onNodeListMismatch"]>;
 
-/** The option of the commands that take locks. The others work with any list of servers. */
+/**
+ * The option of the commands that take locks. The others work with any list of servers. `refuse` exits with 78 without
+ * waiting, but if the lock is also taken, `run` may skip the job as usual instead. `warn` prints the mismatch and
+ * starts the command anyway, and `ignore` skips the comparison.
+ */
 export interface MismatchOptions {
   readonly onNodeListMismatch?: MismatchAction;
 }

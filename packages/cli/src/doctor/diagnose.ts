@@ -42,7 +42,11 @@ const CAUSES: readonly (readonly [sign: RegExp, message: string])[] = [
   ],
 ];
 
-/** Finds out why the first contact with a server has failed, and returns the cause and its fix if it can. */
+/**
+ * Finds out why the first contact with a server has failed, and returns the cause and its fix if it can. When the
+ * server has given no reason, it opens one more connection to read it. If the server stays silent, it sends an HTTP
+ * request, without the password.
+ */
 export async function diagnose(link: Link, failure: Error): Promise<string | undefined> {
   if (failure instanceof NoAddressError) return failure.message;
   // An unknown command alone proves no Sentinel, because `rename-command` gives the same error.

@@ -57,7 +57,7 @@ export async function checkWakeUps(server: Server): Promise<Problem | undefined>
   }
 }
 
-/** Asks whether the server abstains from new locks. */
+/** Asks whether the server is in the guard's pause. */
 export async function checkRestartGuard(server: Server): Promise<Problem | undefined> {
   const { restartGuard } = server.settings;
   if (!restartGuard) return undefined;

@@ -14,7 +14,11 @@ const PAUSE = "the pause after a restart or failover";
 const FAILOVER_PAUSE = "the pause after a failover";
 const EVICTION_CHECK = "the check for a nearly full server";
 
-/** Finds servers on which locks go on without the default pause, or without the check for a nearly full server. */
+/**
+ * Finds servers on which locks go on without the default pause, or without the check for a nearly full server. It reads
+ * each server with the same script as the adapters. After a temporary error, such as LOADING or BUSY, its result is
+ * unknown.
+ */
 export async function checkSafeguards(server: Server): Promise<Problem | undefined> {
   if (server.isOverHttp) return warning(`is reached over HTTP, ${describeTotalLoss(server)}`);
   const reading = await server.reading();

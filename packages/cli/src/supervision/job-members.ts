@@ -40,7 +40,11 @@ export type Member = Pick<ProcessEntry, "pid" | "start" | "session">;
 
 /**
  * Decides which processes belong to a job: its session, and the descendants of that. What belongs to it when a stop
- * begins stays in it. A process that has another session and has lost its parent before then is a daemon.
+ * begins stays in it. A process that has another session and has lost its parent before then is a daemon. So
+ * `nohup server &` and `setsid server &` do not start one.
+ *
+ * It can miss a process that `/proc` hides (`hidepid`), or that replaces itself every few milliseconds. In a terminal
+ * it looks for new processes at most ten times a second, so it can also miss a child whose parent exits immediately.
  */
 export class JobMembers {
   readonly job: JobIdentity;
@@ -106,8 +110,8 @@ export class JobMembers {
   }
 
   /**
-   * Looks at the job again and again, until `signal` aborts. Ctrl-C reaches a job in the foreground directly, so parents
-   * may have ended before this process hears of it.
+   * Looks at the job again and again, until `signal` aborts. Ctrl-C reaches a job in the foreground directly, so
+   * parents may have ended before this process hears of it.
    */
   async follow(signal: AbortSignal): Promise<void> {
     while (SHOWS_SESSIONS && !signal.aborted) {
