@@ -7,7 +7,6 @@ import { buildProgram } from "./run-block.ts";
 it.concurrent.each([
   ["docs/guides/recipes.md", "app/api/report/route.ts"],
   ["docs/serverless/vercel-functions.md", "route.ts"],
-  ["docs/serverless/vercel-functions.md", "report-route.ts"],
   ["docs/serverless/vercel-functions.md", "cron-route.ts"],
 ])("in %s, %s loads without variables, and connects to nothing", async (document, name) => {
   const route = await buildProgram(document, name);

@@ -191,15 +191,16 @@ it("the first Vercel route answers with the report, with 409 while it is taken, 
   onTestFinished(() => database.stop());
   vi.stubEnv("UPSTASH_REDIS_REST_URL", database.url);
   vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", database.token);
-  const { POST } = await runBlock<{ POST(): Promise<Response> }>(
+  const { POST } = await runBlock<{ POST(request: Request): Promise<Response> }>(
     "docs/serverless/vercel-functions.md",
-    "report-route.ts",
+    "route.ts",
   );
+  const post = () => POST(new Request("http://127.0.0.1/api/report", { method: "POST" }));
   await expect
-    .poll(async () => (await POST()).json(), POLLING)
+    .poll(async () => (await post()).json(), POLLING)
     .toHaveProperty("value", "the report");
   await takeReport();
-  await expect.poll(async () => (await POST()).status, POLLING).toBe(409);
+  await expect.poll(async () => (await post()).status, POLLING).toBe(409);
   database.answer(500);
-  await expect(POST()).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
+  await expect(post()).rejects.toMatchObject({ code: "QUORUM_UNREACHABLE" });
 });

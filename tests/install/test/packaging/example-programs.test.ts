@@ -83,6 +83,8 @@ it("the manual's first Worker runs in a new project, with the printed command", 
     `UPSTASH_REDIS_REST_TOKEN=${database.token}`,
   ];
   writeFileSync(join(project, ".dev.vars"), variables.join("\n"));
+  const [config] = /\{ "name": [^`]*/.exec(readDocument(page))!;
+  writeFileSync(join(project, "wrangler.jsonc"), config);
   const [start] = /npx wrangler dev[^`]*/.exec(readDocument(page))!;
   const port = await freePort();
   using _worker = startWrangler(project, start, port);
