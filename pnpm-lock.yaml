@@ -329,6 +329,31 @@ importers:
         specifier: ^8.4.6
         version: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)
 
+  apps/recipes:
+    dependencies:
+      bullmq:
+        specifier: ^6.9.14
+        version: 6.9.14(ioredis@6.2.0(supports-color@10.2.2))(redis@6.4.0(@opentelemetry/api@1.10.0))
+      ioredis:
+        specifier: ^6.2.0
+        version: 6.2.0(supports-color@10.2.2)
+      prom-client:
+        specifier: 15.1.3
+        version: 15.1.3
+      redlatch:
+        specifier: workspace:*
+        version: link:../..
+    devDependencies:
+      '@redlatch/test-servers':
+        specifier: workspace:*
+        version: link:../../tests/test-servers
+      '@upstash/redis':
+        specifier: ^1.41.1
+        version: 1.41.1
+      redis:
+        specifier: ^6.4.0
+        version: 6.4.0(@opentelemetry/api@1.10.0)
+
   apps/site:
     devDependencies:
       '@redlatch/app-playground':
@@ -349,6 +374,12 @@ importers:
       vue:
         specifier: ^3.5.49
         version: 3.5.49(typescript@6.0.3)
+
+  apps/verrou-store:
+    dependencies:
+      redlatch:
+        specifier: workspace:*
+        version: link:../..
 
   benchmarks:
     dependencies:

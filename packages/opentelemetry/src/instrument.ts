@@ -6,7 +6,8 @@ export interface InstrumentOptions {
   /**
    * Returns the name of a resource for metrics and spans, for example `invoice` for `invoice:42`. Each name is a time
    * series of its own, so return only a few different ones, or undefined. Never return whole names: `runScheduled`
-   * locks a new resource for each run.
+   * locks a new resource for each run. The part before the first colon is `scheduled` for all runs, and a job's name
+   * for that job's own lock.
    *
    * @defaultValue none: metrics and spans contain no names of resources
    */
@@ -17,7 +18,17 @@ export interface InstrumentOptions {
  * Records metrics and spans of a Redlock, with its semaphores, read-write locks and elections, by the global providers
  * of OpenTelemetry. Each call that acquires a lock gets a span, whose parent is the span that was active at the call.
  *
- * The span `redlatch.lost`, and those of Redis commands and of your work, are siblings of that span, not its children.
+ * That span, `redlatch.acquire`, has the attributes `redlatch.outcome` and `redlatch.resource`. A call that got the
+ * lock also has `redlatch.attempts`, and a refused one has the holder's `redlatch.owner` or, with the outcome
+ * `unreachable`, `redlatch.reason`. A failed span has the error's code in `error.type`. The span `redlatch.lost`, and
+ * those of Redis commands and of your callback, are siblings of `redlatch.acquire`, not its children.
+ *
+ * A call of `once` counts as `hit` if it finds a result, as `acquired` if it runs its callback, and as `held` if its
+ * `waitMs` runs out first. A lease that expires before its callback starts counts as `acquired` and `lost`, even if its
+ * call then fails. Each successful `tryAcquireOrExtendByOwner` counts as `acquired` and `handed_over`. `extendByOwner`
+ * and `releaseByOwner` are not counted. A node also counts as failing while the restart guard pauses it.
+ *
+ * While the recording runs, Redlatch prints no console warnings about failing nodes and lost leases.
  *
  * @throws TypeError if `nameOf` is not a function.
  * @returns a function that ends the recording. Call it after `redlock.close()` if the process goes on.

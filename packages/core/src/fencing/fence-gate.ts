@@ -27,7 +27,8 @@ export class FenceGate {
 
   /**
    * Accepts a writer whose token is the largest so far, or equal to it. Smaller tokens are refused from then on.
-   * Writes that take longer than this turn of the event loop are not ordered.
+   * Writes that take longer than this turn of the event loop, such as those to a device, can overtake each other. Do
+   * them one after another, and call `pass` right before each.
    *
    * @param resource - What is written to, by the name of its lock.
    * @param token - The `fencingToken` of the writer's lease.

@@ -9,6 +9,10 @@ import { formatValue } from "../runtime/format-value.ts";
  * begin at 2. Keep the fence on the same server as the data (in a Cluster: in the same slot), also after the data is
  * deleted. It has no expiry. Works with EVAL and EVALSHA of any client.
  *
+ * Redis never evicts the fence if `maxmemory-policy` is `noeviction` or one of the `volatile-` policies, but the latter
+ * can evict locks. A full server refuses writes if it has nothing left to evict. The data can share a server with your
+ * locks, but one failover can then lose both the lock and the fence that would have stopped its old holder.
+ *
  * @param lua - Your script. It may also only read. It cannot have `flags=no-writes` or be sent with EVAL_RO, because
  *   the guard itself writes.
  * @returns the script to send.

@@ -12,7 +12,7 @@ import { runBlock } from "./run-block.ts";
 
 export const GUIDE = "docs/operations/monitoring.md";
 
-/** The printed ways to get metrics. Only the second one has `_seconds` in the names of durations. */
+/** The documented ways to get metrics. Only the second one has `_seconds` in the names of durations. */
 export const METRIC_SOURCES = ["OpenTelemetry", "prom-client"] as const;
 export type MetricSource = (typeof METRIC_SOURCES)[number];
 
@@ -113,8 +113,11 @@ async function startOpenTelemetry(redlock: Redlock, folder: string) {
   return read;
 }
 
-async function startPromClient(redlock: Redlock, folder: string) {
-  const { measure } = await runBlock<{ measure: Measure }>(GUIDE, "prom-client.ts", folder);
+/** Not a static import, because the recipe takes its types from the built package `redlatch`. */
+const PROM_CLIENT_RECIPE = new URL("../../../../apps/recipes/src/prom-client.ts", import.meta.url);
+
+async function startPromClient(redlock: Redlock) {
+  const { measure }: { measure: Measure } = await import(fileURLToPath(PROM_CLIENT_RECIPE));
   onTestFinished(() => register.clear());
   measure(redlock);
   return () => register.metrics();

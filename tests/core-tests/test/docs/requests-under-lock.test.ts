@@ -65,38 +65,3 @@ it.each(SENDERS)("%s gives up a request that gets no answer", async (_, send) =>
   const url = await serve(() => {});
   await expect(send(url, 100)).rejects.toMatchObject({ code: "HOLD_LIMIT" });
 });
-
-/** Lets the recipe for object stores write the value 1 with this token. */
-async function changeObject(listener: RequestListener, token: number | undefined): Promise<void> {
-  type Guide = {
-    changeObject(url: string, token: unknown, change: () => 1, signal: AbortSignal): Promise<void>;
-  };
-  const guide = await runBlock<Guide>("docs/guides/fencing.md", "object-store.ts", folder);
-  return guide.changeObject(await serve(listener), token, () => 1, new AbortController().signal);
-}
-
-/** A store that has this object, and answers each write with `status`. */
-const storeWith =
-  (object: object, status = 200): RequestListener =>
-  ({ method }, response) => {
-    if (method === "PUT") response.writeHead(status).end();
-    else response.writeHead(200, { etag: '"1"' }).end(JSON.stringify(object));
-  };
-
-it.each([
-  ["its write is redirected to a login page", redirectWritesToLogin, 1, "HTTP 303"],
-  ["it has no token", storeWith({ fence: 9, value: 0 }), undefined, "there is no token"],
-  ["the object has another format", storeWith({ name: "Ann" }), 1, "has no fence"],
-  ["the store refuses every write", storeWith({ fence: 1, value: 0 }, 409), 1, "HTTP 409"],
-])("the recipe for object stores fails if %s", async (_, listener, token, message) => {
-  await expect(changeObject(listener, token)).rejects.toThrow(message);
-});
-
-it("the recipe for object stores creates an object on a server whose 404 has an ETag", async () => {
-  const conditions: unknown[] = [];
-  await changeObject(({ method, headers }, response) => {
-    if (method === "PUT") conditions.push([headers["if-match"], headers["if-none-match"]]);
-    response.writeHead(method === "PUT" ? 201 : 404, { etag: '"not-found"' }).end();
-  }, 1);
-  expect(conditions).toEqual([[undefined, "*"]]);
-});

@@ -1,28 +1,20 @@
 import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath, pathToFileURL } from "node:url";
-import { editText, spawnScript, startServers } from "@redlatch/test-servers";
+import { pathToFileURL } from "node:url";
+import { startServers } from "@redlatch/test-servers";
 import { Queue } from "bullmq";
-import { expect, it, onTestFinished } from "vitest";
-import { buildProgram } from "./run-block.ts";
+import { expect, it } from "vitest";
+import { spawnWorker } from "./bullmq-process.ts";
 
 // What the BullMQ recipe logs when its worker fails.
 
 // Unlike version 6, ioredis 5 attaches the password to the error of a refused login.
-const adapterManifest = new URL("../../../../packages/ioredis/package.json", import.meta.url);
+const adapterManifest = new URL("../../../packages/ioredis/package.json", import.meta.url);
 const ioredis5 = pathToFileURL(createRequire(adapterManifest).resolve("ioredis5"));
-
-const program = await buildProgram(
-  "docs/guides/recipes.md",
-  "bullmq-worker.ts",
-  (code) => editText(code, ['from "ioredis"', `from "${ioredis5}"`]),
-  fileURLToPath(new URL("../../.cache/docs/bullmq-errors", import.meta.url)),
-);
 
 /** Starts the worker, and returns a function that reads the lines of its log. */
 function startWorker(url: string): () => string[] {
-  const worker = spawnScript(program, [], { REDIS_URL: url });
-  onTestFinished(() => void worker.kill("SIGKILL"));
+  const worker = spawnWorker({ REDIS_URL: url }, ['from "ioredis"', `from "${ioredis5}"`]);
   let log = "";
   worker.stderr.on("data", (text) => {
     log += text;

@@ -1,11 +1,10 @@
-import { fileURLToPath } from "node:url";
-import { Redlock } from "@redlatch/core";
-import { ioredisNode } from "@redlatch/ioredis";
-import { editText, spawnScript, startServers } from "@redlatch/test-servers";
+import { startServers, type TextEdit } from "@redlatch/test-servers";
 import { Queue } from "bullmq";
 import { Redis } from "ioredis";
+import { Redlock } from "redlatch";
+import { ioredisNode } from "redlatch/ioredis";
 import { expect, it, onTestFinished } from "vitest";
-import { buildProgram } from "./run-block.ts";
+import { spawnWorker } from "./bullmq-process.ts";
 
 // Which jobs the BullMQ recipe returns to the queue, and which it fails.
 
@@ -18,19 +17,12 @@ const WORK = `
   if (job.data.losesLock) await redlock.forceRelease(resource);
   await redis.rpush(job.data.customer, "end");`;
 
-const program = await buildProgram(
-  "docs/guides/recipes.md",
-  "bullmq-worker.ts",
-  (code) =>
-    editText(
-      code,
-      [/console\.log\(.*/, WORK],
-      ["ioredisNode(redis)", "ioredisNode(new Redis(process.env.LOCK_URL))"],
-      // Like `instrument`, this listener turns Redlatch's own warning off.
-      ["const worker =", 'redlock.on("nodeFailed", () => {}); $&'],
-    ),
-  fileURLToPath(new URL("../../.cache/docs/bullmq-delays", import.meta.url)),
-);
+const EDITS: TextEdit[] = [
+  [/console\.log\(.*/, WORK],
+  ["ioredisNode(redis)", "ioredisNode(new Redis(process.env.LOCK_URL))"],
+  // Like `instrument`, this listener turns Redlatch's own warning off.
+  ["const worker =", 'redlock.on("nodeFailed", () => {}); $&'],
+];
 
 /** Starts the workers, with one server for the queue and another for the locks. */
 async function setUp(workerCount: number) {
@@ -46,8 +38,7 @@ async function setUp(workerCount: number) {
   let log = "";
   for (let index = 0; index < workerCount; index++) {
     const env = { REDIS_URL: queueServer.url, LOCK_URL: lockServer.url };
-    const worker = spawnScript(program, [], env);
-    onTestFinished(() => void worker.kill("SIGKILL"));
+    const worker = spawnWorker(env, ...EDITS);
     worker.stderr.on("data", (text) => {
       log += text;
     });

@@ -1,18 +1,3 @@
-# Verrou and AdonisJS
-
-Verrou, the lock library behind `@adonisjs/lock`, can keep its locks in Redlatch through a custom store. The store on
-this page is built on [locks by owner](locks-by-owner.md).
-
-**If you use ioredis, Verrou 0.5 needs `ioredis@5`.** With ioredis 6 in your project, npm refuses to install Verrou and
-reports `ERESOLVE`. [Install Redlatch](../start/clients.md#installing), and then run
-`npm install @verrou/core ioredis@5`.
-
-## The store
-
-Copy this file into your project:
-
-```ts
-// verrou-store.ts
 import { extendByOwner, type Redlock, releaseByOwner } from "redlatch";
 
 function checkReachable(outcome: string): string {
@@ -30,12 +15,18 @@ async function runAlone<T>(id: string, call: () => Promise<T>): Promise<T> {
   return result;
 }
 
+/**
+ * Creates a store that keeps Verrou's locks in Redlatch.
+ *
+ * @param NotOwned - `E_LOCK_NOT_OWNED` from `@verrou/core`.
+ */
 export const createStore = (redlock: Redlock, NotOwned: new () => Error) => ({
   async save(key: string, owner: string, ttl: number | null) {
     const id = `${owner} ${key}`;
     // If the other call throws because Redis is down, so does this one.
     while (running.has(id)) if ((await running.get(id)) !== "released") return false;
     const ttlMs = ttl || Number.MAX_SAFE_INTEGER;
+    // Verrou expects a refusal even for the lock's current owner, so this is not `tryAcquireOrExtendByOwner`.
     const lease = await runAlone(id, () => redlock.tryAcquire(key, { owner, ttlMs }));
     // Drop the local lease. Otherwise this process still treats the lock as held after `releaseByOwner`.
     lease?.handOver();
@@ -54,26 +45,3 @@ export const createStore = (redlock: Redlock, NotOwned: new () => Error) => ({
   },
   exists: async (key: string) => checkReachable((await redlock.inspect(key)).verdict) !== "free",
 });
-```
-
-In Verrou's configuration, set the store's `driver` to `{ factory: () => createStore(redlock, E_LOCK_NOT_OWNED) }`.
-Import `E_LOCK_NOT_OWNED` from `@verrou/core`.
-
-`save` uses `tryAcquire` because Verrou expects it to refuse even the lock's current owner.
-
-## Switching from Verrou's Redis store
-
-**Stop all processes before you switch,** because the two stores can grant the same lock at the same time. Unlike
-Verrou's Redis store, this one never shortens a lock when you extend it.
-
-## Limits
-
-- **Avoid a `ttl` of `null`.** After a crash, a long outage or a rolling restart, such a lock can stay until you call
-  `forceRelease`. A [restart guard](../operations/restart-guard.md) refuses it altogether.
-- **Once you have serialized a lock, do not acquire it or its restored copies again.** They share one owner, and
-  [competing processes need different owners](locks-by-owner.md#limits). Call `createLock` instead.
-- **A release waits up to 30 seconds for Redis,** and other callers of the same lock object wait with it.
-- **At shutdown, close your Redis clients last.** First let your work finish and await `redlock.close()`. Otherwise a
-  release keeps waiting on a closed client.
-
-The [rare cases of locks by owner](../reference/limits.md#locks-by-owner) also apply.

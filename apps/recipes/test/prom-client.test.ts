@@ -1,8 +1,8 @@
-import { once, ReadWriteLock, Redlock } from "@redlatch/core";
-import { memoryNode } from "@redlatch/testing";
 import { register } from "prom-client";
+import { once, ReadWriteLock, Redlock } from "redlatch";
+import { memoryNode } from "redlatch/testing";
 import { expect, it, onTestFinished } from "vitest";
-import { runBlock } from "./run-block.ts";
+import { measure } from "../src/prom-client.ts";
 
 /** The current value of a metric with these labels. */
 async function readValue(name: string, labels: Record<string, string> = {}): Promise<unknown> {
@@ -17,10 +17,6 @@ async function readValue(name: string, labels: Record<string, string> = {}): Pro
 }
 
 it("the recipe for prom-client measures waiting, holds, losses, refusals and failing nodes", async () => {
-  const { measure } = await runBlock<{ measure: (redlock: Redlock) => void }>(
-    "docs/operations/monitoring.md",
-    "prom-client.ts",
-  );
   const nodes = ["a", "b", "c"].map((name) => memoryNode({ name }));
   const redlock = new Redlock(nodes);
   onTestFinished(() => register.clear());

@@ -1,49 +1,51 @@
 import { ReadableStream } from "node:stream/web";
-import type { Redlock, UsingOptions } from "@redlatch/core";
-import { beforeAll, beforeEach, expect, it, vi } from "vitest";
-import { createSetup, type TestSetup } from "../memory/test-setup.ts";
-import { runBlock } from "./run-block.ts";
+import { Redlock, type UsingOptions } from "redlatch";
+import { type MemoryNode, memoryNode, type VirtualClock, virtualClock } from "redlatch/testing";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { streamUnderLock } from "../src/locked-stream.ts";
 
 type Open = () => ReadableStream<number> | Promise<ReadableStream<number>>;
 
-interface Recipe {
-  streamUnderLock(
-    redlock: Redlock,
-    resource: string,
-    options: UsingOptions,
-    open: Open,
-  ): Promise<ReadableStream<number>>;
-}
-
 const TTL_MS = 3_000;
+const RIVAL = "rival";
 
-let recipe: Recipe;
-let setup: TestSetup;
+let clock: VirtualClock;
+let node: MemoryNode;
 const cancel = vi.fn();
 
-beforeAll(async () => {
-  recipe = await runBlock<Recipe>("docs/guides/recipes.md", "locked-stream.ts");
-});
-
 beforeEach(() => {
-  setup = createSetup(1);
+  clock = virtualClock();
+  node = memoryNode({ clock });
   cancel.mockReset();
 });
 
-const sleep = (ms: number) => new Promise<void>((resolve) => setup.clock.after(ms, resolve));
+afterEach(async () => {
+  expect(await isLockedAfter(0), "the lock is left behind").toBe(false);
+  await clock.advance(11_000);
+  expect(clock.pendingTimers, "timers are left behind").toBe(0);
+});
+
+const run = <Value>(promise: Promise<Value>) => clock.runUntil(promise, 60_000);
+const sleep = (ms: number) => new Promise<void>((resolve) => clock.after(ms, resolve));
+const occupy = () => node.execute(["SET", "lock:a", RIVAL, "PX", "5000"]);
 const openEndless = () =>
   new ReadableStream<number>({ pull: (source) => source.enqueue(1), cancel });
 const openSilent = () => new ReadableStream<number>({ cancel });
 
-async function getReader(open: Open, options: UsingOptions = {}) {
-  const redlock = setup.redlock({ ttlMs: TTL_MS });
-  const stream = await setup.run(recipe.streamUnderLock(redlock, "a", options, open));
+async function getReader(open: Open, options: UsingOptions & { maxHoldMs?: number } = {}) {
+  const redlock = new Redlock([node], { clock, ttlMs: TTL_MS });
+  // Only Node's type of this class has `from`, and the recipe takes the DOM's.
+  const openWeb = open as unknown as () => globalThis.ReadableStream<number>;
+  const stream = await run(
+    streamUnderLock(redlock, "a", { maxHoldMs: 3_600_000, ...options }, openWeb),
+  );
   return stream.getReader();
 }
 
 async function isLockedAfter(ms: number): Promise<boolean> {
-  await setup.clock.advance(ms);
-  return setup.keys().length > 0;
+  await clock.advance(ms);
+  const token = node.execute(["GET", "lock:a"]);
+  return token !== null && token !== RIVAL;
 }
 
 it("the recipe for a stream extends the lock until a slow reader has all chunks", async () => {
@@ -97,7 +99,7 @@ it("the recipe for a stream rejects and releases the lock if the source cannot b
 });
 
 it("the recipe for a stream does not open the source if the lock is refused", async () => {
-  setup.occupy([0]);
+  occupy();
   const open = vi.fn(openEndless);
   await expect(getReader(open, { waitMs: 0 })).rejects.toMatchObject({ code: "RESOURCE_HELD" });
   expect(open).not.toHaveBeenCalled();
@@ -108,26 +110,24 @@ it.each([
   ["the source is silent", openSilent],
 ])("the recipe for a stream stops both sides if the lock is lost while %s", async (_, open) => {
   const reader = await getReader(open);
-  setup.occupy([0]);
-  await setup.clock.advance(TTL_MS);
+  occupy();
+  await clock.advance(TTL_MS);
   expect(cancel).toHaveBeenCalledOnce();
   await expect(reader.read()).rejects.toMatchObject({ code: "LEASE_LOST" });
 });
 
 it("the recipe for a stream ends with an error if only its release finds that the lock was lost", async () => {
-  // Otherwise the release could be a repeated one, for which missing keys prove nothing.
-  Object.assign(setup.node(0), { atMostOnce: true });
   const reader = await getReader(() => {
-    setup.occupy([0]);
+    occupy();
     return ReadableStream.from([1]);
   });
   expect(await reader.read()).toEqual({ value: 1, done: false });
-  await expect(setup.run(reader.read())).rejects.toMatchObject({ code: "LEASE_LOST" });
+  await expect(run(reader.read())).rejects.toMatchObject({ code: "LEASE_LOST" });
 });
 
 it("the recipe for a stream delivers nothing if the lock is lost while the source opens", async () => {
   const reader = await getReader(async () => {
-    setup.occupy([0]);
+    occupy();
     await sleep(TTL_MS);
     return openEndless();
   });
