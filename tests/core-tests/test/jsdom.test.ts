@@ -42,7 +42,7 @@ function imitateJsdom(): void {
   vi.resetModules();
 }
 
-/** Adds what docs/reference/limits.md tells users to add. Call it after `imitateJsdom`. */
+/** Adds what docs/guides/testing.md tells users to add. Call it after `imitateJsdom`. */
 function addPolyfills(): void {
   Object.assign(globalThis, { TextDecoder, TextEncoder });
 }

@@ -229,9 +229,11 @@ function createName(): string {
 
 /**
  * Creates a Redis 7 inside the process, for tests, simulations and demos. It has the commands and scripts that the core
- * sends, and the usual ones for strings, hashes, sorted sets, expiry and channels.
+ * sends, and the usual ones for strings, hashes, sorted sets, expiry and channels. If a script uses a part of Lua that
+ * it does not support, the error names that part.
  *
- * It shares nothing with other nodes or processes, and its data is lost when the process ends.
+ * It shares nothing with other nodes or processes, and its data is lost when the process ends. It also lacks the
+ * default checks: there is no pause after `restart` or `failOver`, and holders do not put their keys back.
  *
  * @example
  * ```ts

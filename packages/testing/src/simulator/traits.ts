@@ -20,6 +20,10 @@ export interface Traits {
    * Whether connections notice a restart or failover, as the adapters for ioredis and node-redis do. Holders then put
    * their keys back. The pause of these adapters is not simulated.
    *
+   * The invariant `lost keys` checks that keys come back only after a server was replaced, and do not outlast their
+   * bounds. So that it knows these bounds, your own `section` or `program` must extend and release through the
+   * `holding`, and pass any `minHoldMs` or `maxHoldMs` with each call.
+   *
    * @defaultValue false with `section`, `program` or `options`, and otherwise true for half of the seeds
    */
   readonly checksServers?: boolean | undefined;
