@@ -52,19 +52,21 @@ export function rewriteLinks(markdown: MarkdownRenderer, repository: string | un
     const from: string | undefined = env.realPath ?? env.path;
     if (!from) return;
     const file = posix.relative(inRepository(), from);
-    const inline = tokens.flatMap(({ children }) => children ?? []);
-    for (const [index, token] of inline.entries()) {
-      if (token.type !== "link_open") continue;
-      const target = resolveLink(token.attrGet("href") ?? "", file, repository);
-      if (!target) {
-        // Only the text of the link remains.
-        token.hidden = true;
-        inline.slice(index).find(({ type }) => type === "link_close")!.hidden = true;
-        continue;
+    for (const inline of tokens.map(({ children }) => children ?? [])) {
+      for (const link of inline.filter(({ type }) => type === "link_open")) {
+        const target = resolveLink(link.attrGet("href") ?? "", file, repository);
+        if (target) link.attrSet("href", target);
+        else removeLink(inline, inline.indexOf(link));
+        // Without a target, VitePress would look for a page of its own there.
+        if (target === playground) link.attrSet("target", "_self");
       }
-      token.attrSet("href", target);
-      // Without a target, VitePress would look for a page of its own there.
-      if (target === playground) token.attrSet("target", "_self");
     }
   });
+}
+
+/** Removes the link that opens at `start`, and keeps its text. VitePress would report a hidden link as dead. */
+function removeLink(tokens: { type: string }[], start: number): void {
+  const end = tokens.findIndex(({ type }, index) => index > start && type === "link_close");
+  tokens.splice(end, 1);
+  tokens.splice(start, 1);
 }

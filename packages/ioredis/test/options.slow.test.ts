@@ -101,7 +101,7 @@ describe.each(drivers)("$driver", ({ Redis, Cluster }) => {
   });
 });
 
-/** What docs/operations/failover.md tells to set: no HELLO, INFO or CLIENT, for which the proxy hangs up. */
+/** What docs/operations.md tells to set: no HELLO, INFO or CLIENT, for which the proxy hangs up. */
 const QUIET = { protocol: 2, enableReadyCheck: false, disableClientInfo: true } as const;
 
 interface Options {

@@ -142,7 +142,7 @@ describe.each(drivers)("$driver", (driver) => {
   );
 });
 
-/** What docs/operations/failover.md tells to set: no HELLO or CLIENT, for which the proxy hangs up. */
+/** What docs/operations.md tells to set: no HELLO or CLIENT, for which the proxy hangs up. */
 const quietOptions = {
   "node-redis 6": { RESP: 2, disableClientInfo: true },
   "node-redis 5": { disableClientInfo: true },

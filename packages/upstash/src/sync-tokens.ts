@@ -24,7 +24,7 @@ export function getSyncTokens(http: HttpClient): SyncTokens {
 /**
  * Passes the sync tokens of our responses on to the user's client. Upstash serves that client's reads from a replica,
  * which first catches up with the client's token. Tokens are opaque, so only the order of requests and responses shows
- * which of two is newer (docs/why/decisions/sync-tokens.md).
+ * which of two is newer (packages/upstash/decisions/sync-tokens.md).
  */
 export class SyncTokens {
   readonly #http: HttpClient;

@@ -76,7 +76,7 @@ it.each([
   [CLIENTS, "bun.mjs", "", INVOICE_LOCK],
   ["docs/guides/own-driver.md", "own-driver.mjs", "redis", INVOICE_LOCK],
   ["docs/guides/nested-locks.md", "nested.mjs", "ioredis", "The nested call has the lock, too.\n"],
-  ["docs/reference/testing-tools.md", "simulate.mjs", "", ""],
+  ["docs/guides/testing.md", "simulate.mjs", "", ""],
 ])(
   "after the installation, a program of %s runs and ends: %s",
   async (page, file, client, stdout) => {

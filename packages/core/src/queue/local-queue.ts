@@ -8,7 +8,7 @@ import type { Succession } from "./streak.ts";
 
 /**
  * How many tickets a batch of calls skips after its first call. That leaves room for earlier calls in the holder's
- * process, which draw their ticket only after its release (docs/why/decisions/local-queue.md).
+ * process, which draw their ticket only after its release (packages/core/decisions/local-queue.md).
  */
 const SKIPPED_TICKETS = 8;
 

@@ -1,6 +1,6 @@
 -- Each node keeps a line of the processes that wait for a lock, sorted by their tickets. It is advice: it can only turn
 -- a grant into a denial, so a line that is lost or damaged never breaks exclusion
--- (docs/why/decisions/line-of-waiters.md).
+-- (packages/core/decisions/line-of-waiters.md).
 --
 -- Scripts call the three functions at the end of this file. Begin with `acquireInLine`. visit.lua lists the options.
 
