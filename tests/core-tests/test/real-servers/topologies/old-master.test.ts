@@ -5,7 +5,7 @@ import { Redis } from "ioredis";
 import { expect, it, onTestFinished } from "vitest";
 import { startPair } from "../../adapters/masters.ts";
 
-// The row of docs/why/guarantees.md in which a replica takes over while clients still reach the old master.
+// The row of docs/operations/restarts.md in which a replica takes over while clients still reach the old master.
 
 const POLLING = { timeoutMs: 30_000, intervalMs: 50 };
 const TTL_MS = 3_000;
