@@ -23,8 +23,8 @@ export interface ConnectContext {
 }
 
 /**
- * One connection to a master. It keeps the order of commands, and never reconnects or resends. If it cannot promise
- * that, set the option `ordered` to false.
+ * One connection to a master. It keeps the order of commands, and never reconnects or resends. Otherwise a script and
+ * its WAIT could reach different masters. If it cannot promise that, set the `ordered` option to false.
  */
 export interface DriverConnection {
   /**

@@ -63,8 +63,13 @@ export interface IoredisNodeOptions {
  * They do not use its timeouts, queues, pipelining, `reconnectOnError`, `scaleReads`, `monitor`, `scripts` or
  * `himportFieldsets`, nor a Cluster's retries of commands, subscriber options and `enableReadyCheck`.
  *
- * ioredis 5 and iovalkey default to a `keepAlive` of 0, which means two hours on Linux. The adapter cannot tell your
- * own 0 from that default, and uses 30 seconds for both, except in a Cluster's `redisOptions`.
+ * Unless you set `keepAlive`, the adapter's connections send TCP keep-alive probes after 30 seconds, so that a gateway
+ * does not drop them while they are idle. ioredis 5 and iovalkey default to 0, which means two hours on Linux. The
+ * adapter cannot tell your own 0 from that default, and replaces both, except in a Cluster's `redisOptions`.
+ *
+ * The client's `keyPrefix` also applies to lock keys. A process with `"app:"` on its client and another with
+ * `"app:lock:"` on its Redlock share only plain locks: `once` can run twice, and a writer and a reader can hold the
+ * same lock.
  *
  * **Connections.** An attempt to connect fails after 5.5 seconds. The connection for subscriptions stays open for 30
  * seconds after the last wait, except in Cloudflare Workers. Locks fall back to your connection after a refused login

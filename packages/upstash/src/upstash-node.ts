@@ -29,9 +29,12 @@ export interface UpstashNodeOptions {
  * share a request. The client's retries, `signal`, `use()`, pipelines and deserialisation do not affect lock commands.
  *
  * The adapter calls `fetch` once for each request, but Deno's `fetch` repeats it if a reused connection is closed or
- * reset. So on Deno, a release that finds no key reports no loss, and a key can stay until it expires.
+ * reset. So on Deno, a release that finds no key reports no loss. If a repeated acquisition cannot connect, the adapter
+ * assumes that it was never sent, and its key can stay until it expires.
  *
- * The client gets the sync token of each acquisition, so that its reads see what the previous holder has written.
+ * The client gets the sync token of each acquisition, so that its reads see what the previous holder has written. You
+ * can copy its `readYourWritesSyncToken` to another client, but versions 1.34.5 to 1.38.3 send a copied token only from
+ * their second request on.
  *
  * **Requests.** The adapter uses the client's `agent`, `backend`, `keepAlive`, `readYourWrites` and `enableTelemetry`,
  * but not `latencyLogging`. After 32 requests without a response, commands wait up to 10 ms for each other, so that a
