@@ -27,8 +27,8 @@ export abstract class Lock {
    *
    * If Redis has not confirmed a release, the object takes a new identifier at its next `acquire`. The identifier stays
    * the same if you set or read it, if another task holds or is acquiring a lock with it, and in the immediate retries
-   * after a split vote. The object then sends a server nothing new until that server has answered the release, for up
-   * to `lockTimeout`. The Redlock classes lock on the other servers meanwhile.
+   * after a split vote. If the identifier stays the same, the object sends a server nothing new until that server has
+   * answered the release, for up to `lockTimeout`. The Redlock classes lock on the other servers meanwhile.
    */
   get identifier(): string {
     return locker.get(this).readIdentifier();

@@ -70,10 +70,14 @@ export interface RedlockEvents {
   };
   /** A lease was handed over to another process. */
   handedOver: { readonly resources: readonly string[] };
-  /** The work of a call of `once` has returned, but its value was not stored. The call throws this error. */
+  /**
+   * The work of a call of `once` has returned, but its value was not stored. The call throws this error. If the value
+   * can never be stored, Redlatch also prints a warning, which does not show the value.
+   */
   notStored: { readonly resources: readonly string[]; readonly error: ResultNotStoredError };
   /**
-   * A node gave no usable answer. Emitted once until the node recovers, and again when a pause begins.
+   * A node gave no usable answer, is in a pause, or may evict the lock. Emitted once until the node recovers, and again
+   * when a pause begins.
    *
    * Without a listener, Redlatch warns if the failure lasts about a second. A server at `maxmemory`, or a Cluster with
    * one failing shard, may still grant some locks. Its warning then appears after about five seconds, if it fails at
