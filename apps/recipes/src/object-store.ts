@@ -14,7 +14,8 @@ interface Stored<T> {
  * HTTP server that follows the stores' documentation.
  *
  * The token is stored in the object, because a change of metadata does not change an ETag in S3. With Azure and Google,
- * you can also keep it in the metadata.
+ * you can also keep it in the metadata. A deleted object loses its fence, so write an empty value instead of
+ * deleting it.
  *
  * @param token - The lease's `fencingToken`.
  * @param signal - Pass `lease.signal`, and limit the time with `maxHoldMs`.

@@ -26,7 +26,8 @@ export interface InstrumentOptions {
  * A call of `once` counts as `hit` if it finds a result, as `acquired` if it runs its callback, and as `held` if its
  * `waitMs` runs out first. A lease that expires before its callback starts counts as `acquired` and `lost`, even if its
  * call then fails. Each successful `tryAcquireOrExtendByOwner` counts as `acquired` and `handed_over`. `extendByOwner`
- * and `releaseByOwner` are not counted. A node also counts as failing while the restart guard pauses it.
+ * and `releaseByOwner` are not counted. A node also counts as failing while it grants no new lock, because it is in a
+ * pause or is nearly full.
  *
  * While the recording runs, Redlatch prints no console warnings about failing nodes and lost leases.
  *

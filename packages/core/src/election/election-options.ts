@@ -27,7 +27,8 @@ export interface ElectionOptions extends CandidateOptions {
   readonly renewDeadlineMs?: number | undefined;
   /**
    * How often the leader renews, in milliseconds: above 0 and below `renewDeadlineMs`. Processes that are not told of
-   * a resignation look about as often whether they can lead.
+   * a resignation look about as often whether they can lead. A leader that has resigned waits this long before it
+   * competes again.
    *
    * @defaultValue a fifth of renewDeadlineMs
    */

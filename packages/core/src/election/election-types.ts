@@ -60,7 +60,7 @@ export interface RunOptions {
 export interface ElectionEvents {
   /**
    * Another process leads, or none does. The first event says who leads now. While somebody listens, the nodes are
-   * asked at intervals, so very short terms may be missed.
+   * asked every `retryPeriodMs`, so the event can be that late, and very short terms may be missed.
    */
   change: { readonly leader: Leader | null };
   /** This process leads now. */
@@ -87,8 +87,8 @@ export interface CandidateOptions {
    * Called before each renewal. If it returns false, throws or does not answer, the leader does not renew. It loses
    * the election unless a later check succeeds in time.
    *
-   * Use it to detect a leader that is cut off from something it needs, such as its database. A check such as `() =>
-   * database.ping()` does not detect a query that hangs on another connection, but `stallMs` does.
+   * Use it to detect a leader that is cut off from something it needs, such as its database. A check such as
+   * `() => database.ping()` does not detect a query that hangs on another connection, but `stallMs` does.
    */
   readonly healthCheck?: (() => boolean | PromiseLike<boolean>) | undefined;
   /**
