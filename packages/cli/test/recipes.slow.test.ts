@@ -26,7 +26,7 @@ function readRecipe(heading: string, pattern: RegExp): string {
 
 /** Returns a list in the YAML of the recipe for Kubernetes as words for a shell. */
 const readList = (name: string) =>
-  readRecipe("Kubernetes CronJob", new RegExp(`${name}: \\[(.*)\\]`)).replaceAll(",", "");
+  readRecipe("Kubernetes CronJob", new RegExp(`${name}:\\s+\\[(.*)\\]`)).replaceAll(",", "");
 
 /** Starts a server, and creates a folder for the machines. They find `redlatch` and these scripts on their PATH. */
 async function createSite(
