@@ -106,7 +106,7 @@ it.concurrent("run does not sleep if a majority would be missing after the quara
 
 it.concurrent("after the manual's steps for a rolling restart, no server of an idle application abstains", async (test) => {
   const page = readFileSync(new URL("../../../docs/operations.md", import.meta.url), "utf8");
-  const [, check = ""] = /^ *until redlatch (.+); do sleep/m.exec(page) ?? [];
+  const [, check = ""] = /^ *until npx --no -- redlatch (.+); do sleep/m.exec(page) ?? [];
   const { servers, call } = await start(test, "30s");
   await call(check);
   await passTime(servers, 30_000);
