@@ -93,6 +93,8 @@ async function post(server, route) {
 async function tryRoutes(server) {
   const results = { repeated: [] };
   for (const route of Object.keys(ROUTES)) results[route] = (await post(server, route)).outcome;
+  // The last route has closed the connection, so this request opens the one that is kept alive.
+  await post(server, "ordinary");
   while (results.repeated.length < 10) results.repeated.push(await post(server, "ordinary"));
   server.close();
   return results;
