@@ -1,7 +1,6 @@
-import { once } from "node:events";
-import { createServer, type RequestListener } from "node:http";
-import type { AddressInfo } from "node:net";
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import type { RequestListener } from "node:http";
+import { redirectWritesToLogin, startHttpServer } from "@redlatch/test-servers";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { changeObject } from "../src/object-store.ts";
 import { type EtagKind, type ObjectStore, startObjectStore } from "./object-store-server.ts";
 import { NEW, OLD, stale } from "./tokens.ts";
@@ -85,27 +84,10 @@ describe.each<EtagKind>(["contents", "write"])("with an ETag for each %s", (kind
   });
 });
 
-async function serve(listener: RequestListener): Promise<string> {
-  const server = createServer(listener);
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => server.close().closeAllConnections());
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-}
-
-const redirectWritesToLogin: RequestListener = ({ method, url }, response) => {
-  if (url === "/login") response.end("Please log in");
-  else if (method === "GET") response.writeHead(404).end();
-  else response.writeHead(303, { location: "/login" }).end();
-};
-
 /** Lets the recipe for object stores write the value 1 with this token. */
 async function writeOne(listener: RequestListener, token: number | undefined): Promise<void> {
-  return changeObject(
-    await serve(listener),
-    token as number,
-    () => 1,
-    new AbortController().signal,
-  );
+  using server = await startHttpServer(listener);
+  await changeObject(server.url, token as number, () => 1, new AbortController().signal);
 }
 
 /** A store that has this object, and answers each write with `status`. */

@@ -3,6 +3,7 @@ export { collectGarbage, collectGarbageUntil } from "./garbage-collection.ts";
 export { lazy } from "./lazy.ts";
 export { type Forwarder, PRE_SHARED_KEY, startForwarder } from "./network/forwarder.ts";
 export { freePort } from "./network/free-port.ts";
+export { redirectWritesToLogin, startHttpServer } from "./network/http-server.ts";
 export { imitateService, type ServiceRules } from "./network/imitate-service.ts";
 export { type Reply, ReplyError } from "./network/resp.ts";
 export { type ServerConnection, serverConnection } from "./network/server-connection.ts";

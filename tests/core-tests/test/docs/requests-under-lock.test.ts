@@ -1,28 +1,17 @@
-import { once } from "node:events";
-import { createServer, type RequestListener } from "node:http";
-import type { AddressInfo } from "node:net";
 import { fileURLToPath } from "node:url";
 import { Redlock } from "@redlatch/core";
-import { editText, type TextEdit } from "@redlatch/test-servers";
+import {
+  editText,
+  redirectWritesToLogin,
+  startHttpServer,
+  type TextEdit,
+} from "@redlatch/test-servers";
 import { memoryNode } from "@redlatch/testing";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
 import { runBlock } from "./run-block.ts";
 
 /** Other test files write the same blocks to the default folder, perhaps at the same time. */
 const folder = fileURLToPath(new URL("../../.cache/docs/requests", import.meta.url));
-
-async function serve(listener: RequestListener): Promise<string> {
-  const server = createServer(listener);
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  onTestFinished(() => server.close().closeAllConnections());
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
-}
-
-const redirectWritesToLogin: RequestListener = ({ method, url }, response) => {
-  if (url === "/login") response.end("Please log in");
-  else if (method === "GET") response.writeHead(404).end();
-  else response.writeHead(303, { location: "/login" }).end();
-};
 
 /** Imports a block with a shorter time limit. */
 function importBlock<Module>(
@@ -58,10 +47,11 @@ const SENDERS = [
 ] as const;
 
 it.each(SENDERS)("%s fails if it is redirected to a login page", async (_, send) => {
-  await expect(send(await serve(redirectWritesToLogin), 20_000)).rejects.toThrow("HTTP 303");
+  using server = await startHttpServer(redirectWritesToLogin);
+  await expect(send(server.url, 20_000)).rejects.toThrow("HTTP 303");
 });
 
 it.each(SENDERS)("%s gives up a request that gets no answer", async (_, send) => {
-  const url = await serve(() => {});
-  await expect(send(url, 100)).rejects.toMatchObject({ code: "HOLD_LIMIT" });
+  using server = await startHttpServer(() => {});
+  await expect(send(server.url, 100)).rejects.toMatchObject({ code: "HOLD_LIMIT" });
 });
