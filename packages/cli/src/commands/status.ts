@@ -14,7 +14,9 @@ interface StatusOptions extends NodeOptions {
   readonly json?: boolean;
 }
 
-const DESCRIPTION = `Say who holds a lock, since when and for how long. Changes nothing.
+const DESCRIPTION = `Say who holds a lock, since when and for how long. Changes no lock.
+
+If REDLATCH_RESTART_GUARD is a duration, it stores that guard on servers that are new or have restarted, which begins the guard's pause. They then refuse any other guard, so use your application's value.
 
 Prints "since unknown" if the lock has no fencing token, or while the library's minHoldMs keeps it beyond its TTL. The --min-hold of run does not hide the time.
 
