@@ -475,3 +475,60 @@ it("a second name has no vote if the first one does not answer the comparison, h
   expect(error).toMatchObject({ code: "QUORUM_UNREACHABLE" });
   setup.node(2).fault = undefined;
 });
+
+const COMPARISON_ERRORS = [
+  "ECONNRESET",
+  "BUSY Redis is busy running a script",
+  "LOADING Redis is loading the dataset in memory",
+  "NOPERM No permissions to access a key",
+];
+
+describe.each(COMPARISON_ERRORS)("if a comparison fails with %s", (message) => {
+  /** Breaks the comparison of one name of a pair, and makes the third node refuse everything. */
+  function breakComparison(setup: TestSetup, index: number): void {
+    const { memory } = setup.node(0);
+    setup.node(index).fault = ({ command }) =>
+      command.includes(`:${index}`) ? Promise.reject(new Error(message)) : memory.send(command);
+    setup.node(2).fault = refused;
+  }
+
+  it.each([0, 1])(
+    "one server under two names is no majority for a lock: node %i",
+    async (index) => {
+      const setup = createPair();
+      breakComparison(setup, index);
+      const error = await setup.failure(setup.redlock().tryAcquire("a"));
+      expect(error).toMatchObject({
+        code: "QUORUM_UNREACHABLE",
+        message: expect.stringContaining(message),
+      });
+      setup.node(2).fault = undefined;
+    },
+  );
+
+  it.each([0, 1])(
+    "one server under two names is no majority for an extension: node %i",
+    async (index) => {
+      const setup = createPair();
+      const { fault } = setup.node(1);
+      setup.node(1).fault = refused;
+      const lease = await acquire(setup, setup.redlock());
+      setup.node(1).fault = fault;
+      breakComparison(setup, index);
+      expect(await setup.failure(lease.extend())).toMatchObject({ code: "QUORUM_UNREACHABLE" });
+      setup.node(2).fault = undefined;
+      await setup.release(lease);
+    },
+  );
+
+  it("the vote of the other name says whose comparison has failed", async () => {
+    const setup = createPair();
+    breakComparison(setup, 0);
+    const { votes } = (await setup.failure(setup.redlock().tryAcquire("a"))) as { votes: Vote[] };
+    expect(failures(votes)).toContainEqual([
+      "node-2",
+      `it may be the same server as node-1, which failed the comparison: ${message}`,
+    ]);
+    setup.node(2).fault = undefined;
+  });
+});
