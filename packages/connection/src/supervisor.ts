@@ -90,10 +90,16 @@ export class Supervisor {
 
   /** Call it when the user's client reports an error of its connection. */
   noteFailedConnection(cause: unknown): void {
-    // The server is not down if it has rejected a command of the greeting, or while our own connection works.
-    if (isServerError(cause) && !isLoading(cause)) return;
+    // The server is not down while our own connection works.
     if (this.#isWorkerd || this.#sender().connection.current?.isReady) return;
-    this.#servers.noteFailedConnection(cause, findMasterAddress(this.#client));
+    this.noteFailedServer(cause, findMasterAddress(this.#client));
+  }
+
+  /** Call it when the user's Cluster reports an error of its connection to the server at this address. */
+  noteFailedServer(cause: unknown, address: string | undefined): void {
+    // A server that has rejected a command of the greeting is not down.
+    if (isServerError(cause) && !isLoading(cause)) return;
+    this.#servers.noteFailedConnection(cause, address);
   }
 
   /** Call it when the user's client has a socket, but may have to wait until the server has loaded its data. */

@@ -41,6 +41,7 @@ import {
 } from "./client.ts";
 import { connectToMaster } from "./connection.ts";
 import { nodeName } from "./name.ts";
+import { watchForSlowConnection } from "./slow-sentinel.ts";
 import { getKnownServers, getSupervisor } from "./supervise.ts";
 
 /** What the errors of subscriptions call their server. */
@@ -86,6 +87,8 @@ export class Router {
       const { type, error } = Object(event);
       if (type === "MASTER") this.#servers.noteFailedConnection(error);
     });
+    if (isSentinel(driver) && !isWorkerd())
+      watchForSlowConnection(driver, () => this.#servers.noteOutage());
   }
 
   /** False if only the sentinel's own `sendCommand` is left, which repeats commands. */
@@ -210,7 +213,7 @@ export class Router {
     });
     await search.result;
     if (!signal?.aborted) return this.#findMaster(key);
-    // A sentinel of node-redis 5 has no "client-error" either, so a wait in vain is the only sign of an outage.
+    // A sentinel of node-redis 5 has no "client-error" either, so a wait in vain is a sign of an outage.
     if (isSentinel(this.#driver)) this.#servers.noteOutage();
     throw signal.reason;
   }

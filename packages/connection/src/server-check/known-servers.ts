@@ -69,8 +69,7 @@ export class KnownServers {
    * may have restarted, so its holders get their time. That includes a server that starts after its client. If it has
    * loaded data, nothing shows when it was ready, so a first lock within 10 seconds of its start waits for up to 2.
    *
-   * A slow attempt to connect is no outage. node-redis 5 behind Sentinel reports no refused connection, so only a call
-   * that has timed out counts there.
+   * A slow attempt to connect is no outage, except for a sentinel of node-redis, which may report no refused one.
    *
    * @param address - Set if it concerns only one master of a Cluster.
    */

@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Redlock } from "@redlatch/core";
 import {
@@ -8,6 +9,7 @@ import {
   startSentinel,
   tcpProxy,
 } from "@redlatch/test-servers";
+import type { Cluster } from "ioredis";
 import { describe, it, type TestContext } from "vitest";
 import {
   type ClientKind,
@@ -120,7 +122,44 @@ describe.concurrent("a process that starts during an outage", () => {
     },
   );
 
-  it("the first lock is granted immediately on a new server, and on an old one after an outage of the network", async (context) => {
+  it.for(kindsWith("cluster").filter(({ kind }) => kind.includes("ioredis")))(
+    "over $kind, a process whose own Cluster could not reach one master leaves the first 2 seconds to the holders",
+    async ({ open }, context) => {
+      const [restarted, other] = await startMasters(context);
+      await restarted.kill();
+      const client = open(directly(other));
+      const redlock = startProcess(context, client);
+      await client.ready;
+      const cluster = client.createNode().client as Cluster;
+      const failure = once(cluster, "node error");
+      cluster.get("{b}").catch(() => {});
+      await failure;
+      const downMs = performance.now();
+      await restarted.restart();
+      // A lock that meets CLUSTERDOWN would have another sign of the outage.
+      await pollUntil("the master accepts keys", () => restarted.command("SET", "{b}", "1"));
+      const waitedMs = (await keepAsking(redlock)) - downMs;
+      context.expect(waitedMs).toBeGreaterThan(untilHoldersHadTimeMs({ topology: "cluster" }));
+    },
+  );
+
+  it.for(kindsWith("sentinel"))(
+    "over $kind, a process that waits for its client during an outage leaves the first 2 seconds to the holders",
+    async (kind, context) => {
+      const { server, ports } = await deploy(context, kind);
+      await server.kill();
+      const client = kind.open(ports);
+      const redlock = startProcess(context, client);
+      await sleep(1_500);
+      const downMs = performance.now();
+      await server.restart();
+      await client.ready;
+      const waitedMs = (await keepAsking(redlock)) - downMs;
+      context.expect(waitedMs).toBeGreaterThan(HOLDERS_FIRST_MS);
+    },
+  );
+
+  it("the first lock meets no pause on a new server, nor on an old one after an outage of the network", async (context) => {
     const server = await startServer(context);
     const someKinds = kindsWith("server", "pool");
     for (const { kind, open } of someKinds) {
