@@ -66,6 +66,7 @@ it.each([...CLOSINGS, REFUSED_OR_CLOSED])(
       markQuarantined: ___,
       markPaused: ____,
       markOwnError: _____,
+      markYoung: ______,
       ...kinds
     } = errorKinds;
     const classify = (text: string) => ({

@@ -1,10 +1,29 @@
-import { LOCKS_AT_RISK, markOwnError, markPaused } from "@redlatch/core/internal";
+import {
+  errorText,
+  LOCKS_AT_RISK,
+  markNotSent,
+  markOwnError,
+  markPaused,
+  markYoung,
+  type ServerCheck,
+} from "@redlatch/core/internal";
 import type { Eviction } from "./reading.ts";
 
 /** The error of a node whose server has restarted or failed over. */
 export function pauseError(leftMs: number, noticedMs: number): Error {
   const why = `quarantined for another ${leftMs} ms: it has restarted or failed over, or has just started, and may have forgotten locks that are still in use. Wait, or turn this pause off with restartGuard: false`;
   return markPaused(new Error(why), leftMs, noticedMs);
+}
+
+/** The error of a server that has just started. Undefined if the script has abstained for another reason. */
+export function findYoungError(abstention: unknown, check: ServerCheck): Error | undefined {
+  const leftMs = /for (\d+) ms after its start/.exec(errorText(abstention))?.[1];
+  if (leftMs === undefined) return undefined;
+  const why = `it has just started, and grants no new lock for another ${leftMs} ms`;
+  if (check.waitsForStart) return markYoung(new Error(why), Number(leftMs));
+  return markNotSent(
+    new Error(`${why}. If this lasts, it keeps restarting or its clock stands still`),
+  );
 }
 
 /** The error of a server that is about to evict. Its mark gives it the effects of a full server's error. */

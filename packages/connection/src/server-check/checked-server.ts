@@ -9,11 +9,11 @@ import {
 import type { KnownMaster } from "../driver.ts";
 import { sleep, startBackgroundTimer } from "../runtime/timer.ts";
 import { GRACE_MS, POLL_MS } from "../time-limits.ts";
-import { evictionError, pauseError } from "./abstention.ts";
+import { evictionError, findYoungError, pauseError } from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
 import { type Eviction, type Reading, type Run, readServer } from "./reading.ts";
 import { isRefusal } from "./refusal.ts";
-import type { Contact, ServerHistory } from "./server-history.ts";
+import { type Contact, LEAST_AGE_MS, type ServerHistory } from "./server-history.ts";
 
 /** How often a server that may evict, or that has refused its reading, is read while it gets new locks. */
 const READ_EVERY_MS = 1_000;
@@ -21,7 +21,7 @@ const READ_EVERY_MS = 1_000;
 const OUTDATED_MS = 2 * READ_EVERY_MS;
 
 /**
- * Keeps the server of one connection from granting locks after a restart or failover, or while it may evict them.
+ * Keeps the server of one connection from granting locks after its start or a failover, or while it may evict them.
  *
  * A command is sent without waiting for a reading. An acquisition that is sent beside one gets options with which its
  * script abstains in case of doubt. Its error then waits for the reading, which says why, or lets the core send the
@@ -119,7 +119,8 @@ export class CheckedServer implements Contact {
     const comparedRun = this.#readMs === undefined ? this.#history.run : undefined;
     return master.send([...command, ...options], key).catch(async (error) => {
       if (!isAbstention(error)) throw error;
-      const abstention = await this.#explainAbstention(key, check, comparedRun);
+      const abstention =
+        findYoungError(error, check) ?? (await this.#explainAbstention(key, check, comparedRun));
       this.noteAnswer(key, nowMs);
       throw abstention ?? markNeedsResend(new Error("the server was still being checked"));
     });
@@ -175,10 +176,18 @@ export class CheckedServer implements Contact {
     const isOutdated = this.#isOutdated(nowMs);
     if (this.#pauseLeftMs(check, nowMs) > 0 || (!isOutdated && isTooFull(this.#eviction, check)))
       return ["abstains", "1"];
-    if (!isOutdated || this.#history.isUnreadable) return undefined;
+    if (this.#history.isUnreadable) return undefined;
+    const age = this.#mayBeYoung(check, nowMs) ? ["age", `${LEAST_AGE_MS}`] : undefined;
+    if (!isOutdated) return age;
     const risk = refusedRisk === undefined ? [] : ["risk", `${refusedRisk}`];
-    const options = [...risk, ...this.#chooseRestartOptions(check, nowMs)];
+    const options = [...risk, ...(age ?? []), ...this.#chooseRestartOptions(check, nowMs)];
     return options.length > 0 ? options : undefined;
+  }
+
+  /** A server that has replaced a known one needs no such doubt, because it gets the longer pause. */
+  #mayBeYoung({ pauseMs }: ServerCheck, nowMs: number): boolean {
+    if (pauseMs === 0) return false;
+    return this.#history.run ? nowMs < this.#history.youngUntilMs : !this.isRead;
   }
 
   #chooseRestartOptions({ pauseMs }: ServerCheck, nowMs: number): string[] {

@@ -1,5 +1,6 @@
 import type { Clock } from "@redlatch/core";
-import { MAX_PAUSE_MS, type ServerCheck } from "@redlatch/core/internal";
+import { CLUSTER_START_MS, MAX_PAUSE_MS, type ServerCheck } from "@redlatch/core/internal";
+import { POLL_MS } from "../time-limits.ts";
 import type { Run } from "./reading.ts";
 
 /** When a connection has shown that its server runs. */
@@ -21,17 +22,21 @@ const LONGEST_SLEEP_MS = 10_000;
 /** How long a restarted server grants no new lock after it is ready, so that holders can put their keys back. */
 const HOLDERS_FIRST_MS = 2_000;
 
+/** The same after any start, whether or not a process suspects a restart. Holders try their server twice in this time. */
+export const LEAST_AGE_MS: number = 2 * POLL_MS;
+
 /** How long a server is assumed to load its data after its start, or after it was last seen loading. */
 const UNSEEN_LOADING_MS = 8_000;
-
-/** After it has loaded its data, a master of a Cluster answers CLUSTERDOWN for this long. */
-const CLUSTER_START_MS = 2_000;
 
 /** An address is remembered for this long after its last connection, because work can outlast a long outage. */
 const REMEMBER_MS = 3_600_000;
 
 const hasLedToServer = ({ openedMs, endedMs }: Contact): boolean =>
   endedMs - openedMs > SHORTEST_CONTACT_MS;
+
+/** A script counts the age from the first change of the clock's second, which is up to a second after the start. */
+const estimateYoungUntilMs = ({ latestStartMs, isInCluster }: Run): number =>
+  latestStartMs + 1_000 + (isInCluster ? CLUSTER_START_MS : 0) + LEAST_AGE_MS;
 
 /** What this process knows about the servers behind one address, and when one has replaced another. */
 export class ServerHistory {
@@ -52,6 +57,7 @@ export class ServerHistory {
   #noticedMs = -Infinity;
   /** When the server last rejected a reading because it was loading its data. */
   #loadingMs = -Infinity;
+  #youngUntilMs = -Infinity;
   #isClosed = false;
   #wasReadable = true;
 
@@ -82,6 +88,11 @@ export class ServerHistory {
   /** Until when the server is left to the holders, after the last restart that this process has noticed or suspects. */
   get holdersFirstUntilMs(): number {
     return this.#readyMs + HOLDERS_FIRST_MS;
+  }
+
+  /** Until when the known run may lack `LEAST_AGE_MS`. Only a script can tell exactly. */
+  get youngUntilMs(): number {
+    return this.#youngUntilMs;
   }
 
   /** When this process has noticed the last restart or failover. */
@@ -176,7 +187,10 @@ export class ServerHistory {
     // A replaced connection may still answer.
     if (this.#known && contact.openedMs < this.#known.contact.openedMs) return;
     if (hasSeenOutage && !this.#known) this.#noteStart(run, this.#clock.monotonicMs());
-    if (run.id !== this.run?.id) this.#noteOtherRun(run, contact);
+    if (run.id !== this.run?.id) {
+      this.#youngUntilMs = estimateYoungUntilMs(run);
+      this.#noteOtherRun(run, contact);
+    }
     this.#known = { run, contact, readMs: this.#clock.monotonicMs() };
     this.#unread = this.#unread.filter(({ openedMs }) => openedMs > contact.openedMs);
   }

@@ -59,6 +59,10 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
         call.noteGrant();
         return reportLease(call, result, call.failedAttempts + 1);
       }
+      if (result.startDelayMs !== undefined && !policy.needsNoLock?.()) {
+        await call.waitForStart(result, result.startDelayMs);
+        continue;
+      }
       // Throws when the call is over.
       const needsDelay = call.noteFailure(result);
       if (needsDelay) await call.waitToRetry(result);

@@ -54,8 +54,9 @@ export abstract class Call {
     this.turn = turn;
     this.settings = settings;
     this.policy = policy;
-    const { nodeGroup, activeWaits } = engine;
-    this.wait = new CancellableWait(nodeGroup.clock, waitMs, settings.signal, activeWaits);
+    const { activeWaits, startDelays } = engine;
+    const { clock } = engine.nodeGroup;
+    this.wait = new CancellableWait(clock, waitMs, settings.signal, activeWaits, startDelays);
     this.primitive = primitive;
     this.resources = policy.outerCall?.resources ?? primitive.resources;
     this.nextPrimitive = primitive;
@@ -104,6 +105,12 @@ export abstract class Call {
   noteGrant(): void {
     this.turn.noteAnswer();
     this.engine.outageTimes.noteAnswer(this.primitive.resources);
+  }
+
+  /** Waits for the servers that have just started. The attempt that they have held up does not count as failed. */
+  waitForStart(failure: FailedAttempt, delayMs: number): Promise<void> {
+    this.previous = failure;
+    return this.wait.waitForStart(delayMs);
   }
 
   /** Learns from a failed attempt. Returns whether the next one needs a delay, or throws if the call is over. */

@@ -14,6 +14,7 @@ import { LinkedList } from "../runtime/linked-list.ts";
 import { SharedTimer } from "../runtime/shared-timer.ts";
 import { WaitGroup } from "../runtime/wait-group.ts";
 import type { ActiveWaits } from "../waiting/cancellable-wait.ts";
+import { StartDelays } from "../waiting/start-delays.ts";
 import { Subscriptions } from "../waiting/subscriptions.ts";
 import { OutageTimes } from "./outage-times.ts";
 
@@ -24,6 +25,7 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
+  readonly startDelays: StartDelays;
   /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would block the process. */
   readonly pauseTimer: SharedTimer;
   /** Wakes all calls that are due in one tick, so that their commands share their writes. */
@@ -42,6 +44,7 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
     nodeList: new NodeListCheck(nodeGroup),
     fencingTokens: new FencingTokenSource(),
     activeWaits: new LinkedList(),
+    startDelays: new StartDelays(nodeGroup.clock),
     timer,
     pauseTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
     pollTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true, batchSize: Infinity }),

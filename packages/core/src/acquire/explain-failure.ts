@@ -5,6 +5,7 @@ import { nameKeyOnNode } from "../nodes/node-group.ts";
 import type { Round } from "../quorum/round.ts";
 import type { Call } from "./call.ts";
 import type { FailedAttempt } from "./failed-attempt.ts";
+import { findStartDelayMs } from "./young-servers.ts";
 
 /** An attempt that has just been undone. */
 interface UndoneAttempt
@@ -40,6 +41,7 @@ export async function explainFailure(
     holder: rival.nodes >= quorumSize(nodes) ? rival : undefined,
     takenResource: findTakenResource(primitive.resources, votes, rival),
     abandoned: decideVerdict(tally) ? undefined : round,
+    startDelayMs: findStartDelayMs(votes, tally),
   };
 }
 

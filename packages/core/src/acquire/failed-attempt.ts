@@ -30,6 +30,8 @@ export interface FailedAttempt extends PreviousAttempt {
   readonly takenResource: string | undefined;
   /** The round, if the attempt was given up although silent nodes could still have made it win. */
   readonly abandoned: Round | undefined;
+  /** When to attempt again, if the outcome depends on servers that have just started. */
+  readonly startDelayMs: number | undefined;
 }
 
 /** One of the failed votes that match, if they are so many that no client can get the lock. */

@@ -46,6 +46,8 @@ export interface ServerCheck {
   readonly refusedRisk?: number | undefined;
   /** The wait of the call. One that was waiting at a failover was not idle, however seldom it asks. */
   readonly wait?: { waitedMs(): number } | undefined;
+  /** Whether the call would wait for a server that has just started. Otherwise such a server counts as failing. */
+  readonly waitsForStart?: boolean | undefined;
   /** If present, the command only reads. The adapter then passes the error of a node that abstains to this function. */
   readonly report?: (abstention: Error) => void;
   /** If present, the command asks about the keys of a lost lease, and its reply waits for a reading of the server. */

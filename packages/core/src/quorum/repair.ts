@@ -1,3 +1,4 @@
+import { isYoung } from "../base/error-kinds.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { quorumSize } from "../base/tally.ts";
@@ -19,6 +20,7 @@ import type { Contents, Primitive } from "./primitive.ts";
  * | repairFreeNodes   | a majority has renewed the lease, and a node has no keys | nothing until the next renewal   |
  * | repairAbsentNodes | an extension needs nodes that have missed the keys       | more repairs, within one timeout |
  * | repairOtherChoice | a node has granted other permits than the lease, or none | one more repair, at once         |
+ * | repairYoungNode   | a majority has granted, and a server has just started    | nothing until the next renewal   |
  * | putBack           | the keys of a lost lease went with a server              | the next round of `LostKeys`     |
  */
 
@@ -129,6 +131,15 @@ export function repairOtherChoice(keys: RepairedKeys, index: number, vote: Vote)
     // The node may have granted our key to the new holder of another one, who takes it back now, too.
     if (outcome === "denied") repairNode(keys, index, keyStates.leftMs);
   });
+}
+
+/**
+ * Sets the keys on a server that has abstained because it has just started. Otherwise the first lease on three new
+ * servers could be on only two, and would not survive the loss of one.
+ */
+export function repairYoungNode(keys: RepairedKeys, index: number, vote: Vote): void {
+  if (vote.outcome === "failed" && isYoung(vote.cause))
+    repairNode(keys, index, keys.keyStates.leftMs);
 }
 
 /** Sets the keys of a lost lease on one node for `leftMs`. */

@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { freePort, requireProgram } from "@redlatch/test-servers";
 import { beforeAll, expect, inject, it } from "vitest";
 import { useProjects } from "../../src/projects.ts";
 import { readJson, repository } from "../../src/repository.ts";
@@ -55,6 +56,29 @@ const FILES = {
         redis.disconnect();
       }
     }, 60_000);`,
+  // It starts the server itself, because Jest takes longer to start than a server stays young.
+  "new-server.test.js": `
+    const { spawn } = require("node:child_process");
+    const { Redis } = require("ioredis");
+    const { Redlock } = require("redlatch");
+    const { ioredisNode } = require("redlatch/ioredis");
+
+    test("a try waits for a new server on fake timers", async () => {
+      const { PORT, SERVER } = process.env;
+      const startMs = Date.now();
+      const server = spawn(SERVER, ["--bind", "127.0.0.1", "--port", PORT, "--save", ""]);
+      await new Promise((resolve) => server.stdout.on("data", (text) => /Ready to accept/.test(text) && resolve()));
+      const redis = new Redis(Number(PORT), "127.0.0.1");
+      try {
+        jest.useFakeTimers({ doNotFake: ["nextTick"] });
+        const { value } = await new Redlock([ioredisNode(redis)]).tryUsing("a", () => jest.getRealSystemTime());
+        expect(value - startMs).toBeGreaterThan(500);
+      } finally {
+        jest.useRealTimers();
+        redis.disconnect();
+        server.kill();
+      }
+    }, 60_000);`,
   "control.test.js": `
     test("the ES module loads", () => void require("./node_modules/redlatch/dist/index.js"));`,
 };
@@ -73,9 +97,19 @@ const runJest = (...args: string[]) =>
   run(project, "node_modules/.bin/jest", ["--json", ...args], { REDIS_URL: server().url });
 
 it.each(["node", "jsdom"])("plain Jest takes locks in its environment %s", async (environment) => {
-  const report = await runJest(`--env=${environment}`, "memory.test.js", "server.test.js");
+  const report = await runJest(`--env=${environment}`, "memory.test.js", "/server.test.js");
   expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTestSuites: 2 });
 });
+
+it.each(["node", "jsdom"])(
+  "in Jest's environment %s, a first lock on a new server does not need the fake timers to advance",
+  async (environment) => {
+    const env = { PORT: `${await freePort()}`, SERVER: requireProgram("redis-server") };
+    const args = ["--json", `--env=${environment}`, "new-server.test.js"];
+    const report = await run(project, "node_modules/.bin/jest", args, env);
+    expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 1 });
+  },
+);
 
 it("control: plain Jest cannot require an ES module, so the CommonJS builds are still needed", async () => {
   await expect(runJest("control.test.js")).rejects.toThrow(

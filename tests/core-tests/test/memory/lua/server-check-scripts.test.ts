@@ -83,12 +83,70 @@ describe.each([
     expect(node.dump()["lock"]?.remainingMs).toBe(1_000);
   });
 
+  it(`a server that has just started sets no key for ${kind}, but names another holder`, () => {
+    setInfo({ server: { uptime_in_seconds: 0, server_time_usec: 0 } });
+    expectAbstention(take("age", 500));
+    node.set("lock", "other", 500);
+    expect(take("age", 500)()).toMatch(/held 500 other$/);
+  });
+
   it(`a full cache grants ${kind} only if the client accepts the risk for results`, () => {
     setInfo({ memory: memory("allkeys-lru", 1_000), keyspace: { db0: database(1_000, 0) } });
     expectAbstention(take("risk", RESULTS_AT_RISK));
     take("risk", LOCKS_AT_RISK)();
     expect(node.dump()["lock"]?.remainingMs).toBe(1_000);
   });
+});
+
+const takeWithAge = (...check: string[]) =>
+  node.run(scripts.MUTEX_ACQUIRE, ["lock"], "mine", 1_000, "age", 500, ...check);
+
+/** The time of a server at this millisecond of a second. */
+const microsAt = (ms: number) => `1800000000${String(ms).padStart(3, "0")}999`;
+
+it.each([
+  [{}, 0, 0, 1_500],
+  [{}, 0, 999, 501],
+  [{}, 1, 0, 500],
+  [{ redis_mode: "standalone" }, 1, 499, 1],
+  [{ redis_mode: "cluster" }, 2, 100, 1_400],
+  [{ server_mode: "cluster" }, 3, 499, 1],
+])(
+  "with %j and an uptime of %i s, a server at millisecond %i is too young for another %i ms",
+  (mode, seconds, ms, leftMs) => {
+    setInfo({ server: { ...mode, server_time_usec: microsAt(ms), uptime_in_seconds: seconds } });
+    expect(takeWithAge).toThrow(`ABSTAINS for ${leftMs} ms after its start`);
+  },
+);
+
+it.each([
+  ["has accepted keys for half a second", { uptime_in_seconds: 1 }],
+  ["has done so in a Cluster", { uptime_in_seconds: 3, redis_mode: "cluster" }],
+  ["has a negative uptime", { uptime_in_seconds: -1 }],
+  ["has an uptime that is no number", { uptime_in_seconds: "unknown" }],
+  ["has no uptime", {}],
+])("a server that %s is old enough", (_, fields) => {
+  setInfo({ server: { server_time_usec: microsAt(500), ...fields } });
+  expect(takeWithAge()).toBe(1);
+});
+
+it("a server that refuses INFO is old enough", () => {
+  node.forbid("INFO");
+  expect(takeWithAge()).toBe(1);
+});
+
+it.each([
+  ["{'1800000000', '200000'}", 300],
+  ["{err = 'NOPERM'}", 500],
+])("if INFO has no time and TIME replies %s, a server is too young for %i ms", (time, leftMs) => {
+  node.intercept(`if command == 'INFO' then return 'uptime_in_seconds:1\\r\\n' end
+    if command == 'TIME' then return ${time} end`);
+  expect(takeWithAge).toThrow(`ABSTAINS for ${leftMs} ms after its start`);
+});
+
+it("a server that has just started does not hide another reason to abstain", () => {
+  setInfo({ server: { run_id: "b", uptime_in_seconds: 0, server_time_usec: 0 } });
+  expect(() => takeWithAge("expects", "run_id:a")).toThrow("ABSTAINS from new locks");
 });
 
 it("a node finds its run anywhere in the list", () => {
