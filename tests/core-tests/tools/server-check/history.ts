@@ -24,6 +24,10 @@ export interface Exchange {
   executedMs: number;
   answeredMs: number;
   outcome: Outcome | undefined;
+  /** Whether its script has to look at the server's age. */
+  readonly asksAge: boolean;
+  /** For how long the server has said that it is still too young, or 0. */
+  missingAgeMs: number;
 }
 
 /** What an adapter has answered to an acquisition. */

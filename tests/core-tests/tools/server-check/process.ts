@@ -92,7 +92,11 @@ export class Process {
     const wait = waits ? { waitedMs: () => clock.monotonicMs() - calledMs } : undefined;
     const timeout = new AbortController();
     const cancelTimeout = clock.after(TIMEOUT_MS, () => timeout.abort(null));
-    const options = { key, signal: timeout.signal, serverCheck: { pauseMs, wait } };
+    const options = {
+      key,
+      signal: timeout.signal,
+      serverCheck: { pauseMs, wait, waitsForStart: true },
+    };
     let reply: unknown;
     do {
       const sending = this.#supervisor.send(["EVALSHA", "sha", "1", key], options, "simulated");
@@ -101,10 +105,10 @@ export class Process {
     cancelTimeout();
 
     const answer = { atMs: clock.monotonicMs(), calledMs: waits ? calledMs : Infinity };
-    const { quarantinedMs, isConnectionLost } = errorFields(reply);
+    const { quarantinedMs, isYoung, isConnectionLost } = errorFields(reply);
     if (isConnectionLost)
       history.failures.push({ atMs: answer.atMs, address: findAddress(runs, key, answer.atMs) });
-    if (quarantinedMs !== undefined) {
+    if (quarantinedMs !== undefined && !isYoung) {
       const untilMs = answer.atMs + quarantinedMs;
       history.pauses.push({ ...answer, shard: this.#findShard(key), untilMs });
     } else if (reply && !(reply instanceof Error)) {

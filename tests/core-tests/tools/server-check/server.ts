@@ -1,5 +1,5 @@
 import type { Command } from "@redlatch/core";
-import type { Run } from "./runs.ts";
+import { CLUSTER_START_MS, type Run } from "./runs.ts";
 
 export type CommandKind = "reading" | "acquisition" | "probe";
 
@@ -36,6 +36,15 @@ function abstains(run: Run, command: Command, nowMs: number): boolean {
   const expected = command[command.indexOf("expects") + 1] as string;
   const fields = readInfo(run, nowMs).split("\r\n");
   return !expected.split(" ").some((field) => fields.includes(field));
+}
+
+/** How much a run lacks of the option `age`, or 0. A script counts from the first change of the clock's second. */
+export function findMissingAgeMs(run: Run, command: Command, nowMs: number): number {
+  if (!command.includes("age")) return 0;
+  const ageMs = Number(command[command.indexOf("age") + 1]);
+  const firstSecondMs = (Math.floor(run.startMs / 1_000) + 1) * 1_000;
+  const clusterMs = run.address === undefined ? 0 : CLUSTER_START_MS;
+  return Math.max(0, firstSecondMs + clusterMs + ageMs - Math.floor(nowMs));
 }
 
 /** The reply to a reading. */

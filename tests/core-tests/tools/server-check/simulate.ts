@@ -8,6 +8,7 @@ import { findMissingPauses } from "./rules/missing-pause.ts";
 import { findNeedlessPauses } from "./rules/needless-pause.ts";
 import { findLateNotices } from "./rules/notices.ts";
 import type { Violation } from "./rules/promises.ts";
+import { findEarlyGrants, findNeedlessDelays } from "./rules/young-server.ts";
 import { drawRuns, type Run } from "./runs.ts";
 
 const DURATION_MS = 60_000;
@@ -43,6 +44,8 @@ export async function simulateServerCheck({
   const violations = histories.flatMap((history, index) =>
     [
       ...findMissingPauses(history),
+      ...findEarlyGrants(history),
+      ...findNeedlessDelays(history),
       ...findNeedlessPauses(history, runs),
       ...findLateNotices(history, runs, DURATION_MS),
     ].map(({ invariant, message }) => ({ invariant, message: `process ${index}: ${message}` })),

@@ -3,7 +3,7 @@ import type { Chance } from "@redlatch/testing/simulator";
 import { markConnectionLost } from "../../../../packages/core/src/base/error-kinds.ts";
 import type { Contact, Exchange, History } from "./history.ts";
 import type { Run } from "./runs.ts";
-import { classify, ERRORS, execute, readInfo } from "./server.ts";
+import { classify, ERRORS, execute, findMissingAgeMs, readInfo } from "./server.ts";
 
 /** What the sockets of one process share. */
 export interface Network {
@@ -73,6 +73,8 @@ export class Socket {
       executedMs: Infinity,
       answeredMs: Infinity,
       outcome: undefined,
+      asksAge: command.includes("age"),
+      missingAgeMs: 0,
     };
     history.exchanges.push(exchange);
     this.#deliver("command", exchange, () => {
@@ -80,9 +82,13 @@ export class Socket {
       if (executedMs >= run.endMs && run.end !== "demoted") return;
       const outcome = execute(run, command, executedMs);
       exchange.executedMs = executedMs;
-      exchange.outcome = outcome;
+      const missingAgeMs = outcome === "ok" ? findMissingAgeMs(run, command, executedMs) : 0;
+      exchange.missingAgeMs = missingAgeMs;
+      exchange.outcome = missingAgeMs > 0 ? "ABSTAINS" : outcome;
       this.#deliver("reply", exchange, () => {
         exchange.answeredMs = clock.monotonicMs();
+        if (missingAgeMs > 0)
+          return onReply(new Error(`ABSTAINS for ${missingAgeMs} ms after its start`));
         if (outcome !== "ok") return onReply(new Error(ERRORS[outcome]));
         if (exchange.kind !== "reading") return onReply(exchange);
         history.firstReading ??= exchange;

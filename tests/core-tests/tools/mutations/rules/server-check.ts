@@ -173,9 +173,9 @@ const RULES: readonly Mutation[] = [
     // A master of a Cluster answers readings before it accepts keys.
     name: "the start of a Cluster's master",
     violates: ["holders first"],
-    where: "CLUSTER_START_MS",
-    anchor: "2_000",
-    replacement: "0",
+    where: "ServerHistory.#noteStart",
+    anchor: "? $loadedMs + CLUSTER_START_MS",
+    replacement: "? $loadedMs",
   },
   {
     // A master that has run a script with keys is ready.
@@ -210,7 +210,7 @@ const RULES: readonly Mutation[] = [
     replacement: "false",
   },
   {
-    // A new server must not delay the first lock of a process that has seen no outage.
+    // A new server must not pause the locks of a process that has seen no outage.
     name: "the need for a sign of an outage",
     violates: ["needless pause"],
     where: "ServerHistory.noteRun",
@@ -256,6 +256,46 @@ const RULES: readonly Mutation[] = [
     where: "KnownServers.#hasSeenOutage",
     anchor: "this.#outages.has(address)",
     replacement: "this.#outages.size > 0",
+  },
+  {
+    // The first lock is sent beside the first reading, and a new process may have seen no outage.
+    name: "the age of a server that was never read",
+    violates: ["least age"],
+    where: "CheckedServer.#mayBeYoung",
+    anchor: ": !this.isRead",
+    replacement: ": false",
+  },
+  {
+    // A server is still young after its first reading.
+    name: "the age of a server that was read",
+    violates: ["least age"],
+    where: "CheckedServer.#mayBeYoung",
+    anchor: "$nowMs < this.#history.youngUntilMs",
+    replacement: "false",
+  },
+  {
+    // The uptime can show a second right after the start.
+    name: "the time for holders after any start",
+    violates: ["least age"],
+    where: "LEAST_AGE_MS",
+    anchor: "2 * POLL_MS",
+    replacement: "0",
+  },
+  {
+    // The time in which a master of a Cluster rejects keys is of no use to holders.
+    name: "the later age of a Cluster's master",
+    violates: ["least age"],
+    where: "estimateYoungUntilMs",
+    anchor: "? CLUSTER_START_MS",
+    replacement: "? 0",
+  },
+  {
+    // Reading the age takes a script longer than the lock itself.
+    name: "the end of the doubt about a server's age",
+    violates: ["needless delay"],
+    where: "CheckedServer.#mayBeYoung",
+    anchor: "$nowMs < this.#history.youngUntilMs",
+    replacement: "true",
   },
 ];
 

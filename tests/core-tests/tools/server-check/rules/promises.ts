@@ -3,6 +3,8 @@
 
 /** The pause lasts until a restarted server has been ready for this long. */
 export const HOLDERS_FIRST_MS = 2_000;
+/** No server grants a lock until it has accepted keys for this long. */
+export const LEAST_AGE_MS = 500;
 /** A process that has never taken a lock notices a restart if it was connected for this long. */
 export const CONNECTED_MS = 2_000;
 /** How long a server may load its data while a process does not look. */
@@ -19,7 +21,13 @@ export const POLL_MS = 250;
 export const TOLERANCE_MS = 15;
 
 export interface Violation {
-  readonly invariant: "expiry" | "holders first" | "needless pause" | "notice";
+  readonly invariant:
+    | "expiry"
+    | "holders first"
+    | "least age"
+    | "needless pause"
+    | "needless delay"
+    | "notice";
   readonly message: string;
 }
 
