@@ -14,11 +14,18 @@ local function readTimeMs()
   return time[1] * 1000 + math.floor(time[2] / 1000)
 end
 
--- Returns `held <remaining ms> <value>` if a writer holds the lock. Otherwise removes the readers that have expired.
--- If the lock's key is gone, all of them have.
-local function findWriter(lock, readers, now)
+-- Returns `held <remaining ms> <value>` if a writer holds the lock. Otherwise returns nil, and the key's value if any.
+local function readWriter(lock)
   local holder = redis.call('GET', lock)
   if holder and holder ~= SHARED then return 'held ' .. redis.call('PTTL', lock) .. ' ' .. holder end
+  return nil, holder
+end
+
+-- Returns the denial of `readWriter`, if there is one. Otherwise removes the readers that have expired. If the lock's
+-- key is gone, all of them have.
+local function findWriter(lock, readers, now)
+  local denial, holder = readWriter(lock)
+  if denial then return denial end
   redis.call('ZREMRANGEBYSCORE', readers, '-inf', holder and now or '+inf')
   return nil
 end

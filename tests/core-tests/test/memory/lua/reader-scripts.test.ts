@@ -200,6 +200,15 @@ it("a read and a list report the remaining time of each reader, until it expires
   expect(list()).toBe("readers|2000 other");
 });
 
+it("a list leaves out the readers that have expired or lost their lock, without removing them", () => {
+  acquire("mine", 1_000);
+  acquire("other", 3_000);
+  node.advance(1_000);
+  node.expectNoChange(() => expect(list()).toBe("readers|2000 other"));
+  node.execute(["DEL", "lock"]);
+  node.expectNoChange(() => expect(list()).toBe("readers"));
+});
+
 it("a writer's announcement keeps new readers out until it expires", () => {
   expect(announce("writer", 500)).toBe(1);
   node.expectNoChange(() => expect(acquire("mine", 1_000)).toBe("held 500 waiting"));
