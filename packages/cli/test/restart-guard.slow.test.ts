@@ -6,6 +6,7 @@ import { callRedlatch } from "./call-redlatch.ts";
 import { startRedlatch } from "./start-redlatch.ts";
 
 const MARKER = "restart-guard:lock:";
+const BEGIN_PAUSE = "doctor --only restart-guard";
 const SLEEPS = /^redlatch: servers are in quarantine, .*: trying "job" again in [\w. ]+s\n$/;
 
 /** Starts three servers, which have no marker yet. */
@@ -29,7 +30,7 @@ async function passTime(servers: readonly RealServer[], ms: number): Promise<voi
 
 it.concurrent("run sleeps through the quarantine that its own request has begun, and then runs the job", async (test) => {
   const { servers, environment, call } = await start(test, "6s");
-  await call("status job");
+  await call(BEGIN_PAUSE);
   await passTime(servers, 60_000);
   await Promise.all(servers.map((server) => server.restart()));
   const args = "run --no-fencing --ttl 6s --held-exit-code 0 job -- echo ran".split(" ");
@@ -40,7 +41,7 @@ it.concurrent("run sleeps through the quarantine that its own request has begun,
 
 it.concurrent("run sleeps for the longer quarantine of fencing, and skips the job if the lock is held then", async (test) => {
   const { servers, environment, call } = await start(test, "6s");
-  await call("status job");
+  await call(BEGIN_PAUSE);
   await passTime(servers, 22_000);
   const { text, ended } = callRedlatch("run --ttl 6s job -- true", environment);
   await test.expect.poll(text).toMatch(SLEEPS);
@@ -52,7 +53,7 @@ it.concurrent("run sleeps for the longer quarantine of fencing, and skips the jo
 
 it.concurrent("run sleeps only until a majority can vote, and a signal ends the sleep", async (test) => {
   const { servers, environment, call } = await start(test, "5m");
-  await call("status job");
+  await call(BEGIN_PAUSE);
   await passTime(servers.slice(0, 1), 270_000);
   await passTime(servers.slice(2), 190_000);
   const controller = new AbortController();
@@ -122,7 +123,7 @@ it.concurrent("after the manual's steps for a rolling restart, no server of an i
 
 it.concurrent("after a change of the guard, the error names a key whose deletion lets the job run again", async (test) => {
   const { servers, environment, call } = await start(test, "1m");
-  await callRedlatch("status job", { ...environment, REDLATCH_RESTART_GUARD: "30s,durable" }).ended;
+  await callRedlatch(BEGIN_PAUSE, { ...environment, REDLATCH_RESTART_GUARD: "30s,durable" }).ended;
   const { code, text } = await call("run job -- true");
   test.expect(code).toBe(69);
   test.expect(text).toMatch(/the restart guard differs .* \(30000 ms, durable\)/);
@@ -130,7 +131,7 @@ it.concurrent("after a change of the guard, the error names a key whose deletion
 
   const [, key = ""] = /delete the key "(.+?)"/.exec(text) ?? [];
   for (const server of servers) await server.command("DEL", key);
-  test.expect((await call("doctor --only restart-guard")).text).toContain("no locks for another");
+  test.expect((await call(BEGIN_PAUSE)).text).toContain("no locks for another");
   await passTime(servers, 60_000);
   const { said, closed } = startRedlatch(["run", "job", "--", "echo", "ran"], environment);
   await closed;

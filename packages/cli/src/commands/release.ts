@@ -65,7 +65,7 @@ async function release(
   terminal: Terminal,
 ): Promise<string> {
   checkOptions(options, terminal);
-  const connection = await connect(options, terminal);
+  const connection = await connect(options, terminal, { onlyLooks: true });
   try {
     const status = await readStatus(connection, resource);
     if (status.verdict === "free" && !options.force) return verdictText(status);

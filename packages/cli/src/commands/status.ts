@@ -14,9 +14,9 @@ interface StatusOptions extends NodeOptions {
   readonly json?: boolean;
 }
 
-const DESCRIPTION = `Say who holds a lock, since when and for how long. Changes no lock.
+const DESCRIPTION = `Say who holds a lock, since when and for how long. Changes nothing.
 
-If REDLATCH_RESTART_GUARD is a duration, it stores that guard on servers that are new or have restarted, which begins the guard's pause. They then refuse any other guard, so use your application's value.
+With a restart guard, a server that is new or has restarted stays in quarantine until the guard's pause has begun and ended. An attempt to lock begins it, and so does redlatch doctor --only restart-guard.
 
 Prints "since unknown" if the lock has no fencing token, or while the library's minHoldMs keeps it beyond its TTL. The --min-hold of run does not hide the time.
 
@@ -65,7 +65,7 @@ async function status(
   options: StatusOptions,
   terminal: Terminal,
 ): Promise<number> {
-  const connection = await connect(options, terminal);
+  const connection = await connect(options, terminal, { onlyLooks: true });
   try {
     const found = await readStatus(connection, resource);
     const text = options.json

@@ -19,7 +19,7 @@ interface WatchOptions extends NodeOptions {
 
 const INTERVAL_MS = 1_000;
 
-const DESCRIPTION = `Print who holds locks, now and after each change, until Ctrl-C.
+const DESCRIPTION = `Print who holds locks, now and after each change, until Ctrl-C. Changes nothing.
 
 Asks the servers once a second, so it can miss locks that are held briefly. If a semaphore has more than 20 permits, it can notice a holder up to 30 seconds late.`;
 
@@ -59,7 +59,7 @@ async function watch(
   options: WatchOptions,
   terminal: Terminal,
 ): Promise<void> {
-  const connection = await connect(options, terminal);
+  const connection = await connect(options, terminal, { onlyLooks: true });
   // Without --json, watch prints no causes. It names this one, because it lasts until the address is corrected.
   connection.redlock.on("nodeFailed", ({ node, cause }) => {
     if (cause instanceof SentinelLoginError) say(terminal, `${node} fails: ${reasonText(cause)}`);

@@ -6,6 +6,7 @@ import { findAddresses, type NodeOptions } from "./find-addresses.ts";
 import { FIRST_CONTACT_MS, type Link } from "./link.ts";
 import { type LockSettings, readLockSettings } from "./lock-settings.ts";
 import { type MismatchAction, reportMismatch } from "./node-list-mismatch.ts";
+import { onlyLook } from "./only-look.ts";
 import { openLink } from "./open-link.ts";
 import { readTlsOptions } from "./tls.ts";
 
@@ -34,6 +35,8 @@ interface ConnectOptions {
   readonly onNodeListMismatch?: MismatchAction;
   /** Whether the command goes on if the database in the address of a Cluster is wrong, to report that itself. */
   readonly reportsDatabase?: boolean;
+  /** Whether the command takes no lock, and so must not store the restart guard. */
+  readonly onlyLooks?: boolean;
 }
 
 /**
@@ -52,6 +55,7 @@ export async function connect(
     allowEviction = false,
     onNodeListMismatch = "ignore",
     reportsDatabase = false,
+    onlyLooks = false,
   }: ConnectOptions = {},
 ): Promise<Connection> {
   const { addresses, source } = findAddresses(options, environment);
@@ -76,6 +80,7 @@ export async function connect(
       allowEviction,
       onNodeListMismatch,
     });
+    if (onlyLooks) onlyLook(redlock);
     reportMismatch(redlock, { stderr });
     const failures = await firstContact(links, settings, interrupted);
     interrupted.throwIfAborted();

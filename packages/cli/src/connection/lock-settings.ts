@@ -31,6 +31,12 @@ export function readLockSettings(environment: Environment): LockSettings {
   };
 }
 
+/** Writes a guard as a value for REDLATCH_RESTART_GUARD. It does not round, because servers compare guards exactly. */
+export function formatRestartGuard({ maxTtlMs, durable }: RestartGuard): string {
+  const duration = maxTtlMs % 1_000 === 0 ? `${maxTtlMs / 1_000}s` : `${maxTtlMs}ms`;
+  return durable ? `${duration},durable` : duration;
+}
+
 /** The shortest TTL of the library. */
 const SHORTEST_GUARD_MS = 10;
 

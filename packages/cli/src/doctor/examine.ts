@@ -7,7 +7,8 @@ import { onEachShard } from "./each-shard.ts";
 import { checkFailover } from "./failover.ts";
 import type { Check, Finding } from "./finding.ts";
 import { compareNodeLists } from "./node-list.ts";
-import { checkFencing, checkLocks, checkRestartGuard, checkWakeUps } from "./permissions.ts";
+import { checkFencing, checkLocks, checkWakeUps } from "./permissions.ts";
+import { beginGuardPause, checkRestartGuard } from "./restart-guard.ts";
 import { checkSafeguards } from "./safeguards.ts";
 import { findSameServers } from "./same-server.ts";
 import { type Server, serversOf } from "./server.ts";
@@ -37,6 +38,7 @@ const TIME_LIMIT_MS = 15_000;
 export async function examine(
   connection: Connection,
   chosen: readonly string[],
+  { beginsPause }: { readonly beginsPause: boolean },
 ): Promise<readonly Finding[]> {
   const servers = serversOf(connection);
   const first = await Promise.all(servers.map(examineFirst));
@@ -46,8 +48,8 @@ export async function examine(
   const same = chosen.includes("same-server") ? await findSameServers(usable) : [];
   const lists = chosen.includes("node-list") ? await compareNodeLists(servers) : [];
   const names = new Set(usable.map(({ node }) => node.name));
-  const { restartGuard } = connection.settings;
-  const further = chosen.filter((name) => restartGuard || name !== "restart-guard");
+  const checks = beginsPause ? { ...CHECKS, "restart-guard": beginGuardPause } : CHECKS;
+  const further = Object.entries(checks).filter(([name]) => chosen.includes(name));
   const rest = await Promise.all(usable.map((server) => examineFurther(server, further)));
   return [...first, same, lists.filter(({ node }) => names.has(node)), ...rest].flat();
 }
@@ -66,14 +68,14 @@ async function examineFirst(server: Server): Promise<readonly Finding[]> {
 
 async function examineFurther(
   server: Server,
-  chosen: readonly string[],
+  checks: readonly (readonly [name: string, check: Check])[],
 ): Promise<readonly Finding[]> {
   const findings: Finding[] = [];
-  for (const [name, check] of Object.entries(CHECKS)) {
-    // One after the other, so that they do not disturb the measurement of the latency.
-    if (chosen.includes(name)) findings.push(await run(name, check, server));
-  }
-  return findings;
+  // One after the other, so that they do not disturb the measurement of the latency.
+  for (const [name, check] of checks) findings.push(await run(name, check, server));
+  if (server.settings.restartGuard) return findings;
+  // An `ok` would suggest that a guard protects the server.
+  return findings.filter(({ check, level }) => check !== "restart-guard" || level !== "ok");
 }
 
 async function run(check: string, examine: Check, server: Server): Promise<Finding> {

@@ -1,6 +1,5 @@
 import { Redlock, type RedlockOptions } from "@redlatch/core";
 import { FENCE_PREFIX, isForbidden, siblingKey } from "@redlatch/core/internal";
-import { formatDuration } from "../arguments/duration.ts";
 import { type Feature, listPermissions } from "../connection/acl.ts";
 import { reasonText } from "../errors/reason.ts";
 import { error, note, type Problem, warning } from "./finding.ts";
@@ -57,26 +56,6 @@ export async function checkWakeUps(server: Server): Promise<Problem | undefined>
   }
 }
 
-/** Asks whether the server is in the guard's pause. */
-export async function checkRestartGuard(server: Server): Promise<Problem | undefined> {
-  const { restartGuard } = server.settings;
-  if (!restartGuard) return undefined;
-  const options = { restartGuard, ttlMs: restartGuard.maxTtlMs, fencing: true };
-  const redlock = createRedlock(server, options);
-  try {
-    const [state] = (await redlock.inspect(server.resource)).nodes;
-    if (state?.state === "quarantined") {
-      const left = formatDuration(state.quarantinedMs);
-      return warning(`grants no locks for another ${left}: it may have forgotten earlier ones`);
-    }
-    if (state?.state !== "failed") return undefined;
-    const reason = reasonText(state.cause);
-    return error(`grants no locks: ${reason}${advice(server, reason, "restartGuard")}`);
-  } finally {
-    await redlock.close();
-  }
-}
-
 /** Returns why the server does not grant, extend or release a lock, or undefined if it does. */
 async function tryLock(server: Server, options: RedlockOptions): Promise<string | undefined> {
   const redlock = createRedlock(server, { ...options, ttlMs: TTL_MS });
@@ -98,7 +77,7 @@ async function tryLock(server: Server, options: RedlockOptions): Promise<string 
 }
 
 /** A Redlock for this server alone. */
-function createRedlock({ node, settings }: Server, options: RedlockOptions): Redlock {
+export function createRedlock({ node, settings }: Server, options: RedlockOptions): Redlock {
   const redlock = new Redlock([node], { ...OPTIONS, ...options, keyPrefix: settings.keyPrefix });
   // Otherwise the core prints a warning if the server fails or loses the key.
   redlock.on("error", () => {});
@@ -106,7 +85,7 @@ function createRedlock({ node, settings }: Server, options: RedlockOptions): Red
 }
 
 /** Names the missing permissions, if the server has refused a command for that reason. */
-function advice({ settings, link }: Server, reason: string, feature: Feature): string {
+export function advice({ settings, link }: Server, reason: string, feature: Feature): string {
   if (!isForbidden(reason)) return "";
   const text = `. The ACL user needs ${listPermissions(feature, settings)}`;
   if (feature === "locks" && link.minReplicas > 0) return `${text} +wait`;

@@ -55,6 +55,15 @@ export class Server {
     return askNode(this.node, command, this.key, limitMs);
   }
 
+  /**
+   * Reads another key than its own. Resolves with null if there is none.
+   *
+   * @throws as `ask` does.
+   */
+  read(key: string): Promise<unknown> {
+    return askNode(this.node, ["GET", key], key, TIME_LIMIT_MS);
+  }
+
   /** Whether it is one of the masters that `findShards` has found in a Cluster. */
   get isShard(): boolean {
     return this.node !== this.link.node;

@@ -1,6 +1,7 @@
 import type { NodeInspection } from "@redlatch/core";
 import { formatDuration } from "../arguments/duration.ts";
 import type { LockSettings } from "../connection/lock-settings.ts";
+import { hasPendingQuarantine } from "../connection/only-look.ts";
 import { reasonText } from "../errors/reason.ts";
 import { printable } from "../terminal/printable.ts";
 import { type LockStatus, READERS_TOKEN } from "./read-status.ts";
@@ -29,9 +30,11 @@ export function describeMissingQuorum({ nodes }: LockStatus): string {
   const answers = nodes.filter(({ state }) => state !== "failed");
   const isQuarantine =
     answers.length > nodes.length / 2 && answers.some(({ state }) => state === "quarantined");
-  return isQuarantine
-    ? "servers are in quarantine, as they may have forgotten locks"
-    : "too few servers answered";
+  if (!isQuarantine) return "too few servers answered";
+  const reason = "servers are in quarantine, as they may have forgotten locks";
+  return nodes.some(hasPendingQuarantine)
+    ? `${reason}. The quarantine counts only from the next attempt to lock`
+    : reason;
 }
 
 /** Describes the holder and what each server says, for people. */
@@ -76,12 +79,15 @@ export function statusJson(status: LockStatus, { keyPrefix }: LockSettings): obj
     holder: holder ? { ...holder, since } : null,
     permits: permits?.map((permit) => ({ resource: permit.resource, holder: permit.holder })),
     readers,
-    nodes: nodes.map((node) =>
-      node.state === "failed"
-        ? { node: node.node, state: node.state, reason: reasonText(node.cause) }
-        : node,
-    ),
+    nodes: nodes.map(nodeJson),
   };
+}
+
+function nodeJson(inspection: NodeInspection): object {
+  const { node, state } = inspection;
+  if (state === "failed") return { node, state, reason: reasonText(inspection.cause) };
+  if (state === "quarantined") return { node, state, quarantinedMs: inspection.quarantinedMs };
+  return inspection;
 }
 
 type Holding = NonNullable<LockStatus["holder"]>;
@@ -113,7 +119,12 @@ function nodeText(node: NodeInspection): string {
       return holdingText(node);
     case "failed":
       return `fails: ${reasonText(node.cause)}`;
-    case "quarantined":
-      return `abstains for another ${formatDuration(node.quarantinedMs)}, as it may have forgotten locks`;
+    case "quarantined": {
+      const left = formatDuration(node.quarantinedMs);
+      const time = hasPendingQuarantine(node)
+        ? `until ${left} after the next attempt to lock`
+        : `for another ${left}`;
+      return `abstains ${time}, as it may have forgotten locks`;
+    }
   }
 }

@@ -1,15 +1,14 @@
-import type { Engine } from "../acquire/engine.ts";
-import type { Settings } from "../base/settings.ts";
 import { findHolder, type Holder, quorumSize } from "../base/tally.ts";
 import type { Vote } from "../base/vote.ts";
 import { readLineStatuses } from "../line/lines.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
 import { failedVote, requestVote } from "../nodes/run-script.ts";
 import { reportPause } from "../nodes/server-check.ts";
-import { examineAll } from "../quorum/restart-guard.ts";
+import { examineAll, type GuardVote } from "../quorum/restart-guard.ts";
 import { sendRound } from "../quorum/send-round.ts";
 import { needsEveryVote } from "../quorum/worker-round.ts";
 import { hideFromLogs } from "../runtime/hide-from-logs.ts";
+import type { OpenedInspection } from "./redlock-state.ts";
 
 /** What one node says about a lock. */
 export type NodeInspection =
@@ -46,8 +45,7 @@ export interface Inspection {
 
 /** Asks every node who holds `resource`. Waits until all have answered or reached their timeouts. */
 export async function inspect(
-  engine: Engine,
-  settings: Settings,
+  { engine, settings, guardAction }: OpenedInspection,
   resource: string,
   lines?: readonly string[],
 ): Promise<Inspection> {
@@ -70,7 +68,9 @@ export async function inspect(
     },
   });
   await round.complete();
-  const guards = settings.restartGuard ? await examineAll(engine.nodeGroup, settings) : [];
+  const guards = settings.restartGuard
+    ? await examineAll(engine.nodeGroup, settings, guardAction)
+    : [];
   const nodes = round.votes.map((vote, index) =>
     toNodeInspection(vote, guards[index] ?? pauses[index]),
   );
@@ -91,13 +91,14 @@ export async function inspect(
   return { resource, verdict, waiters, nodes, ...(names > 0 && { holder }) };
 }
 
-function toNodeInspection(vote: Vote, guard: Vote | undefined): NodeInspection {
+function toNodeInspection(vote: Vote, guard: GuardVote | undefined): NodeInspection {
   const { node } = vote;
   if (vote.outcome === "failed") return { node, state: "failed", cause: vote.cause };
   const abstention = guard?.outcome === "failed" ? guard : undefined;
   const quarantine = abstention?.quarantinedMs && { quarantinedMs: abstention.quarantinedMs };
   if (vote.outcome === "denied" && vote.free) {
-    if (quarantine) return { node, state: "quarantined", ...quarantine };
+    const pending = guard?.isPending && { isPending: true };
+    if (quarantine) return { node, state: "quarantined", ...quarantine, ...pending };
     return abstention
       ? { node, state: "failed", cause: abstention.cause }
       : { node, state: "free" };

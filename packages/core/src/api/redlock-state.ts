@@ -7,11 +7,17 @@ import type { RedisNode } from "../base/redis-node.ts";
 import { resolveOptions, type Settings } from "../base/settings.ts";
 import { checkVersion, VERSION } from "../base/version.ts";
 import { createNodeGroup } from "../nodes/node-group.ts";
+import type { GuardAction } from "../quorum/restart-guard.ts";
 
 /** What a call runs with. */
 export interface OpenedCall {
   readonly engine: Engine;
   readonly settings: Settings;
+}
+
+/** What `inspect` runs with. */
+export interface OpenedInspection extends OpenedCall {
+  readonly guardAction: Exclude<GuardAction, "trust">;
 }
 
 /** The inside of a Redlock, on which its own methods and all features build. */
@@ -26,6 +32,8 @@ export class RedlockState {
   readonly engine: Engine;
   /** The nested calls. `@redlatch/reentrant` keeps them here, so that its copies and every Proxy find the same ones. */
   reentrant: unknown;
+  /** Whether `inspect` begins the restart guard's quarantine. The commands of `redlatch` that only look turn that off. */
+  guardAction: OpenedInspection["guardAction"] = "begin";
   #closing: Promise<void> | undefined;
 
   constructor(nodes: readonly RedisNode[], options: RedlockOptions) {
@@ -43,6 +51,11 @@ export class RedlockState {
    */
   open(options?: UsingOptions, defaults?: Settings): OpenedCall {
     return { engine: this.openEngine(), settings: this.resolve(options, defaults) };
+  }
+
+  /** @throws RedlockClosedError (CLOSED) after `close()`. */
+  openInspection(): OpenedInspection {
+    return { ...this.open(), guardAction: this.guardAction };
   }
 
   /** @throws RedlockClosedError (CLOSED) after `close()`. */

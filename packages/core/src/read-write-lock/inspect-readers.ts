@@ -1,6 +1,5 @@
-import type { Engine } from "../acquire/engine.ts";
 import { type Inspection, inspect } from "../api/inspect.ts";
-import type { Settings } from "../base/settings.ts";
+import type { OpenedInspection } from "../api/redlock-state.ts";
 import { type Holder, quorumSize } from "../base/tally.ts";
 import { parseVote } from "../base/vote.ts";
 import { READER_LIST } from "../lua/scripts.generated.ts";
@@ -20,11 +19,10 @@ export interface ReadWriteInspection extends Inspection {
 
 /** Asks every node who reads or writes. */
 export async function inspectReaders(
-  engine: Engine,
-  settings: Settings,
+  call: OpenedInspection,
   name: string,
 ): Promise<ReadWriteInspection> {
-  const { nodeGroup } = engine;
+  const { engine, settings } = call;
   const key = settings.keyPrefix + name;
   // An owner label may contain any text, but not a token that is drawn only now.
   const separator = `\n${settings.random.token()}\n`;
@@ -40,7 +38,7 @@ export async function inspectReaders(
     return { node, outcome: "granted" };
   };
   const round = runOnAllNodes(
-    nodeGroup,
+    engine.nodeGroup,
     settings,
     (node) => ({
       script: READER_LIST,
@@ -55,7 +53,7 @@ export async function inspectReaders(
   const readers = [...found]
     .filter(([, nodes]) => nodes.length >= quorumSize(round.nodes))
     .map(([value, nodes]) => toReader(value, Math.min(...nodes)));
-  return { ...(await inspect(engine, settings, name)), readers };
+  return { ...(await inspect(call, name)), readers };
 }
 
 function toReader(value: string, remainingMs: number): Reader {

@@ -50,10 +50,14 @@ export class ReadWriteLock<Fencing extends boolean = boolean> {
     this.#redlock = redlock;
   }
 
-  /** Asks every node who reads or writes, and for how long. Changes nothing, and does not reject if nodes fail. */
+  /**
+   * Asks every node who reads or writes, and for how long. Changes no lock, and does not reject if nodes fail.
+   *
+   * With a `restartGuard`, it stores that guard on nodes that are new or have restarted, as an attempt to lock does.
+   * That begins the guard's pause, and those nodes then refuse clients with another guard.
+   */
   async inspect(): Promise<ReadWriteInspection> {
-    const { engine, settings } = getRedlockState(this.#redlock).open();
-    return inspectReaders(engine, settings, this.name);
+    return inspectReaders(getRedlockState(this.#redlock).openInspection(), this.name);
   }
 
   /**

@@ -134,13 +134,18 @@ export class Semaphore<Fencing extends boolean = boolean> extends NamedLock<
     this.#limit.change(permits);
   }
 
-  /** Asks every node who holds the permits, and for how long. Changes nothing, and does not reject if nodes fail. */
+  /**
+   * Asks every node who holds the permits, and for how long. Changes no lock, and does not reject if nodes fail.
+   *
+   * With a `restartGuard`, it stores that guard on nodes that are new or have restarted, as an attempt to lock does.
+   * That begins the guard's pause, and those nodes then refuse clients with another guard.
+   */
   async inspect(): Promise<SemaphoreInspection> {
-    const { engine, settings } = getRedlockState(this.#redlock).open();
-    const { lines } = createPermit(this.#limit, settings);
+    const call = getRedlockState(this.#redlock).openInspection();
+    const { lines } = createPermit(this.#limit, call.settings);
     const permits = await Promise.all(
       this.#resources().map((resource, permit) =>
-        inspect(engine, settings, resource, permit === 0 ? lines : []),
+        inspect(call, resource, permit === 0 ? lines : []),
       ),
     );
     const { waiters } = permits[0] as Inspection;

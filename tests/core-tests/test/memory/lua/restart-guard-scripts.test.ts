@@ -12,7 +12,9 @@ const QUARANTINE_MS = 5_000;
 
 const guard = (setup = SETUP) => ["guard", setup, "quarantine", QUARANTINE_MS];
 const examine = (setup = SETUP) =>
-  node.run(scripts.NODES_EXAMINE, ["marker"], setup, QUARANTINE_MS, "");
+  node.run(scripts.NODES_EXAMINE, ["marker"], setup, QUARANTINE_MS, "begin");
+const look = (setup = SETUP) =>
+  node.run(scripts.NODES_EXAMINE, ["marker"], setup, QUARANTINE_MS, "look");
 const trust = (setup = SETUP) =>
   node.run(scripts.NODES_EXAMINE, ["marker"], setup, QUARANTINE_MS, "trust");
 const acquire = (setup = SETUP) =>
@@ -138,6 +140,22 @@ it("the first examination starts the quarantine, and later ones report what rema
   node.advance(4_000);
   node.expectNoChange(() => expect(examine()).toBe(`${serverId()} 0`));
 });
+
+it.each([SETUP, DURABLE_SETUP])(
+  "a look with the setup %s reports a quarantine, but neither begins it nor replaces a marker",
+  (setup) => {
+    const expectLook = (reply: string) =>
+      node.expectNoChange(() => expect(look(setup)).toBe(reply));
+    expectLook(`${serverId()} 5000 pending`);
+    examine(setup);
+    node.advance(2_000);
+    expectLook(`${serverId()} 3000`);
+    node.set("marker", `${setup}earlier`, 60_000);
+    expectLook(`${serverId()} 5000 pending`);
+    trust("9000:");
+    expectLook(`other 9000:${serverId()}`);
+  },
+);
 
 it("an examination rounds the rest of the quarantine up", () => {
   examine();
