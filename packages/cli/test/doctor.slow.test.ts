@@ -107,11 +107,35 @@ it("doctor finds each fault on the server that has it", async () => {
 it("doctor does not warn of missing persistence if there is a restart guard", async () => {
   const args = ["--only", "Persistence; version\r", "--only", "restart-guard"];
   const environment = { REDLATCH_RESTART_GUARD: "30s" };
+  onTestFinished(async () => void (await forgetful!.command("DEL", "restart-guard:lock:")));
   const { levels } = await doctor([forgetful!.url], args, environment);
   expect(levels("persistence")).toEqual(["ok"]);
   // It has just been given the guard.
   expect(levels("restart-guard")).toEqual(["warning"]);
 });
+
+it.each([
+  ["30s", "ok"],
+  ["30s,durable", "warning"],
+  ["off", "warning"],
+])(
+  "with the guard %s, doctor names the results of once for each server that may lose them",
+  async (guard, level) => {
+    const urls = [good!.url, forgetful!.url, lazy!.url];
+    const environment = { REDLATCH_RESTART_GUARD: guard };
+    const { findings } = await doctor(urls, ["--only", "persistence"], environment);
+    const loses = (event: string) => [
+      level,
+      expect.stringMatching(`${event}.* the results of once`),
+    ];
+    const ofCheck = findings.filter(({ check }) => check === "persistence");
+    expect(ofCheck.map(({ level, message }) => [level, message])).toEqual([
+      ["ok", undefined],
+      loses("restarts"),
+      loses("power failure"),
+    ]);
+  },
+);
 
 it("doctor refuses to check the restart guard if there is none", async () => {
   const environment = { REDLATCH_NODES: good!.url };

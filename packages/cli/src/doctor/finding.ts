@@ -1,6 +1,6 @@
 import type { Server } from "./server.ts";
 
-/** Something that is wrong with a server. With the level `ok`, a drawback of a setting that is safe. */
+/** Something that is wrong with a server. With the level `ok`, a drawback that admits no second holder. */
 export interface Problem {
   readonly level: "ok" | "warning" | "error";
   /** What is wrong, and what to do about it. */
