@@ -178,11 +178,10 @@ it.concurrent("the recipe for Kubernetes runs the job after the guard's pause on
   test.expect(readLog()).toBe("done\n");
 });
 
-it.concurrent("with --min-hold instead of its sleep, the recipe for Kubernetes keeps the lock, but only without a restart guard", async (test) => {
+it.concurrent("with --min-hold instead of its sleep, the recipe for Kubernetes keeps the lock", async (test) => {
   const { run, readLog } = await createSite(test, JOBS);
   const option = readRecipe("Kubernetes CronJob", /`(--min-hold \w+)`/);
   const recipe = editText(FAST_KUBERNETES, [/ && sleep \d+/, ""], ["--wait", `${option} --wait`]);
-  test.expect(await run(`REDLATCH_RESTART_GUARD=30s ${recipe}`)).toBe(64);
   test.expect([await run(recipe), await run(recipe)]).toEqual([0, 0]);
   test.expect(readLog()).toBe("done\n");
 });

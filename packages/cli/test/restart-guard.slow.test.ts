@@ -51,6 +51,19 @@ it.concurrent("run sleeps for the longer quarantine of fencing, and skips the jo
   test.expect(await call("doctor --strict --only restart-guard")).toMatchObject({ code: 0 });
 });
 
+it.concurrent("--min-hold may exceed the guard, and status still says since when the lock is held", async (test) => {
+  const { servers, environment, call } = await start(test, "30s");
+  const run = () => startRedlatch("run --min-hold 10m job -- true".split(" "), environment).closed;
+  await call("doctor --only restart-guard");
+  await passTime(servers, 60_000);
+  const beforeMs = Date.now();
+  test.expect(await run()).toEqual([0, null]);
+  const { holder } = JSON.parse((await call("status --json job")).text);
+  test.expect(holder.remainingMs).toBeGreaterThan(500_000);
+  test.expect(Date.parse(holder.since)).toBeGreaterThanOrEqual(beforeMs - 1);
+  test.expect(await run()).toEqual([75, null]);
+});
+
 it.concurrent("run sleeps only until a majority can vote, and a signal ends the sleep", async (test) => {
   const { servers, environment, call } = await start(test, "5m");
   await call(BEGIN_PAUSE);

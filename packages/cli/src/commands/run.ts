@@ -14,7 +14,6 @@ import { trackDeadline } from "../supervision/deadline.ts";
 import { findExtensionFailure } from "../supervision/extension-failure.ts";
 import {
   addSupervisionOptions,
-  checkGuard,
   durationOption,
   lockName,
   resolveCommand,
@@ -126,7 +125,6 @@ async function run(
   terminal: Terminal,
 ): Promise<number> {
   const settings = { ...resolveCommand(options, words, terminal), maxTimeMs: options.maxTime };
-  checkGuard("--min-hold", options.minHold, terminal);
   const connection = await connect(options, terminal, {
     minReplicas: readMinReplicas(options, terminal.environment),
     allowEviction: options.allowEviction,
@@ -179,8 +177,8 @@ async function run(
  */
 async function coverMinHold(lease: Lease, restMs: number): Promise<void> {
   if (restMs < SHORTEST_EXTENSION_MS || restMs <= lease.remainingMs()) return;
-  // The release reports a loss, and keeps the lock without this extension, too.
-  await lease.extend(Math.floor(restMs)).catch(() => {});
+  // If this extension fails, the release still keeps the lock.
+  await getLeaseState(lease).extender.coverMinHold(Math.floor(restMs));
 }
 
 /** Whether a person waits for the result. Scheduled jobs are skipped all the time, and cron mails every line. */

@@ -57,17 +57,17 @@ it("control: without that option, a scheduled job that begins the quarantine thr
 });
 
 it("a guarded job runs once within the stated difference of start times, however long Redis stalls during the run", async () => {
-  const maxTtlMs = readNumber(/`maxTtlMs` of (\d+) seconds/) * 1_000;
-  const lateMs = readNumber(/start a run within (\d+) seconds/) * 1_000 - 100;
-  for (let stallMs = lateMs; stallMs < maxTtlMs + 5_000; stallMs += 250) {
-    const { deployment, job, start } = await createGuarded(1, maxTtlMs);
+  const limits = readSection("guides/scheduled-jobs.md", "Runs that repeat");
+  const lateMs = Number(/start a run within (\d+) minutes/.exec(limits)![1]) * 60_000 - 100;
+  for (let stallMs = lateMs; stallMs < lateMs + 35_000; stallMs += 2_500) {
+    const { deployment, job, start } = await createGuarded(1, 30_000);
     const server = deployment.servers[0]!;
     job.mockImplementation(() => {
       server.hang();
       deployment.clock.after(stallMs, () => server.resume());
     });
     const late = deployment.sleep(lateMs).then(() => start());
-    await deployment.run(Promise.allSettled([start(), late]));
+    await deployment.clock.runUntil(Promise.allSettled([start(), late]), 2 * lateMs);
     expect(job, `in a stall of ${stallMs} ms`).toHaveBeenCalledOnce();
   }
 });

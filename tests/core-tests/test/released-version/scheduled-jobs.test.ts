@@ -101,3 +101,25 @@ describe.each(bothOrders(withNewest("0.8.0")))("runScheduled of %s, then of %s",
     ]);
   });
 });
+
+describe.each(bothOrders(withNewest("0.8.0")))("with a guard, %s and then %s", (...versions) => {
+  it("a machine that waits for a stalled Redis does not repeat the run of the other version", async () => {
+    const [first, second]: Copy[] = await Promise.all(
+      versions.map((version) => import(pathToFileURL(builds.program(version, "copy")).href)),
+    );
+    const guard = { restartGuard: { maxTtlMs: 30_000 } };
+    for (const stallMs of [0, 15_000, 31_000, 45_000]) {
+      const deployment = new Deployment(1);
+      const server = deployment.servers[0]!;
+      const job = vi.fn();
+      const start = ({ Redlock, runScheduled }: Copy) =>
+        runScheduled(deployment.redlock(guard, undefined, Redlock), "cleanup", DUE, job);
+      await deployment.run(deployment.redlock(guard).trustNodes());
+      await deployment.run(start(first!));
+      server.hang();
+      deployment.clock.after(stallMs, () => server.resume());
+      await deployment.run(Promise.allSettled([start(second!)]));
+      expect(job, `in a stall of ${stallMs} ms`).toHaveBeenCalledOnce();
+    }
+  });
+});

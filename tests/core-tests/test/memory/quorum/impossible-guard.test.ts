@@ -26,6 +26,8 @@ describe.each(["unreadable", "evicting", "spread"])("a server that replies %s", 
     "concurrent calls of %s throw immediately if the restart guard can never grant",
     async (_, call) => {
       const setup = createSetup(1);
+      // The undo of an attempt is repeated for its TTL, which is an hour for a scheduled run.
+      setup.quietAfterMs = 3_700_000;
       answerWith(setup, 0, reply);
       const redlock = setup.redlock(GUARD);
       const calls = [1, 2, 3].map(() => setup.watch(call(redlock)));

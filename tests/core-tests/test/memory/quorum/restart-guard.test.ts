@@ -259,16 +259,13 @@ it("a node that lost its fences abstains until no older candidate can win with i
   expect(await isFree(setup, plain)).toBe(true);
 });
 
-it("a TTL that would outlive the quarantine is refused by the constructor, a call, an extension, a release and a hand-over", async () => {
+it("a TTL that would outlive the quarantine is refused by the constructor, a call, an extension and a hand-over", async () => {
   const setup = createSetup(1);
   const message = "ttlMs must be at most restartGuard.maxTtlMs, 10000, got";
   expect(() => setup.redlock({ ...REFUSE_UNGUARDED, ttlMs: 10_001 })).toThrow(
     new RangeError(`${message} 10001`),
   );
   expect(() => setup.redlock({ restartGuard: { maxTtlMs: 5_000 } })).toThrow(RangeError);
-  expect(() => setup.redlock({ ...REFUSE_UNGUARDED, minHoldMs: 10_001 })).toThrow(
-    /^minHoldMs must be/,
-  );
   const redlock = await guarded(setup);
   const before = setup.sent().length;
   expect(await setup.failure(redlock.acquire("a", { ttlMs: 20_000 }))).toEqual(
@@ -279,7 +276,6 @@ it("a TTL that would outlive the quarantine is refused by the constructor, a cal
   const held = setup.sent().length;
   expect(await setup.failure(lease.extend(10_001))).toEqual(new RangeError(`${message} 10001`));
   expect(await setup.failure(lease.extend({ addMs: 5_000 }))).toBeInstanceOf(RangeError);
-  expect(() => lease.release({ minHoldMs: 10_001 })).toThrow(/^minHoldMs must be/);
   expect(setup.sent()).toHaveLength(held);
   expect(lease.isHeld()).toBe(true);
   await setup.run(lease.extend());

@@ -31,7 +31,6 @@ it.each<[unknown[], ErrorConstructor, string]>([
   [["job", "1", { fencing: "yes" }, work], TypeError, "fencing must be true or false"],
   [["job", "1", { onLost: work }, work], TypeError, 'onLost must be "return" or "throw"'],
   [["job", "1", { minHoldMs: 0 }, work], RangeError, "minHoldMs must be a positive number"],
-  [["job", "1", { minHoldMs: 60_001 }, work], RangeError, "at most restartGuard.maxTtlMs"],
   [["job", "1", { ttlMs: 60_001 }, work], RangeError, "at most restartGuard.maxTtlMs"],
 ])("wrong arguments (%#) are refused before anything is sent", async (args, type, message) => {
   const send = vi.fn();
