@@ -23,7 +23,7 @@ const commandLines = text
   .filter((line) => !line.includes("COMMAND"));
 
 it("the documentation has a recipe for cron, systemd, Kubernetes and CI", () => {
-  expect(commandLines).toContainEqual(expect.stringContaining("sh -c ./backup.sh"));
+  expect(commandLines).toContainEqual(expect.stringContaining("0 backup -- ./backup.sh"));
   const recipes = commandLines.filter((line) => /backup|deploy-production/.test(line));
   expect(recipes.length).toBeGreaterThanOrEqual(5);
 });

@@ -76,19 +76,20 @@ const CI = readRecipe("CI", /run: npx --no -- (.*)/);
 
 /** The job of all recipes. The variable JOB can replace what it does. */
 const JOB = 'if [ -n "$JOB" ]; then eval "$JOB"; else echo done >>log; fi';
-/** The `sleep` of the recipe for Kubernetes returns immediately. */
-const JOBS = { "backup.sh": JOB, "deploy.sh": JOB, sleep: "exit 0" };
+const JOBS = { "backup.sh": JOB, "deploy.sh": JOB };
 
 /** Where Kubernetes has to wait for its lock, its recipe runs this many times faster. */
 const SPEED = 30;
+const KUBERNETES_WAIT_MS = parseDuration(readRecipe("Kubernetes CronJob", /--wait, (\w+)/));
 const FAST_KUBERNETES = editText(KUBERNETES, [
   /(?<=--wait )\w+/,
-  (time) => `${parseDuration(time) / SPEED}ms`,
+  `${KUBERNETES_WAIT_MS / SPEED}ms`,
 ]);
 
 /** How far apart the manual allows the clocks of the machines to be. */
 const CLOCK_DIFFERENCE_MS = 10_000;
-const TIMER_ACCURACY_MS = parseDuration(readRecipe("systemd timers", /^AccuracySec=(.*)/m));
+/** The default of systemd's `AccuracySec`. */
+const TIMER_ACCURACY_MS = 60_000;
 
 const TIMERS = [
   { name: "cron", recipe: CRON, lateMs: CLOCK_DIFFERENCE_MS, skipped: 0 },
@@ -105,8 +106,8 @@ describe.concurrent.for([
   { guard: "", mode: "without a restart guard" },
   { guard: "30s", mode: "with a restart guard of 30 s" },
 ])("$mode", ({ guard, mode }) => {
-  async function createReadySite(test: TestContext, scripts = JOBS) {
-    const site = await createSite(test, scripts, guard);
+  async function createReadySite(test: TestContext) {
+    const site = await createSite(test, JOBS, guard);
     await site.skipPause();
     return site;
   }
@@ -124,13 +125,14 @@ describe.concurrent.for([
     },
   );
 
-  it(`${mode}, the recipe for Kubernetes does not repeat a short job in a pod that starts a minute late`, async (test) => {
-    const fastSleep = `exec /bin/sleep $(($1 / ${SPEED}))`;
-    const { run, readLog } = await createReadySite(test, { ...JOBS, sleep: fastSleep });
-    const first = run(FAST_KUBERNETES);
-    await test.expect.poll(readLog).toBe("done\n");
-    await sleep(60_000 / SPEED);
-    test.expect(await Promise.all([first, run(FAST_KUBERNETES)])).toEqual([0, 0]);
+  it(`${mode}, the recipe for Kubernetes does not repeat a short job in a pod that starts almost eight minutes late`, async (test) => {
+    const { server, run, readLog } = await createReadySite(test);
+    test.expect(await run(KUBERNETES)).toBe(0);
+    const leftMs = Number(await server.command("PTTL", "lock:backup"));
+    // The late pod's wait is shortened, so the rest of it passes here.
+    const passedMs = 7.5 * 60_000 + KUBERNETES_WAIT_MS * (1 - 1 / SPEED);
+    await server.command("PEXPIRE", "lock:backup", String(Math.round(leftMs - passedMs)));
+    test.expect(await run(FAST_KUBERNETES)).toBe(0);
     test.expect(readLog()).toBe("done\n");
   });
 
@@ -164,9 +166,10 @@ describe.concurrent.for([
 
 it.concurrent.for(TIMERS)(
   "with the recipe for $name, one of two machines runs the job after the guard's pause on a new server",
-  async ({ recipe, lateMs, skipped }, test) => {
+  async ({ recipe, skipped }, test) => {
     const { run, readLog } = await createSite(test, JOBS, "30s");
-    const codes = await Promise.all([run(recipe), sleep(lateMs).then(() => run(recipe))]);
+    const late = sleep(CLOCK_DIFFERENCE_MS).then(() => run(recipe));
+    const codes = await Promise.all([run(recipe), late]);
     test.expect(codes.toSorted()).toEqual([0, skipped]);
     test.expect(readLog()).toBe("done\n");
   },
@@ -175,14 +178,6 @@ it.concurrent.for(TIMERS)(
 it.concurrent("the recipe for Kubernetes runs the job after the guard's pause on a new server", async (test) => {
   const { run, readLog } = await createSite(test, JOBS, "30s");
   test.expect(await run(KUBERNETES)).toBe(0);
-  test.expect(readLog()).toBe("done\n");
-});
-
-it.concurrent("with --min-hold instead of its sleep, the recipe for Kubernetes keeps the lock", async (test) => {
-  const { run, readLog } = await createSite(test, JOBS);
-  const option = readRecipe("Kubernetes CronJob", /`(--min-hold \w+)`/);
-  const recipe = editText(FAST_KUBERNETES, [/ && sleep \d+/, ""], ["--wait", `${option} --wait`]);
-  test.expect([await run(recipe), await run(recipe)]).toEqual([0, 0]);
   test.expect(readLog()).toBe("done\n");
 });
 
