@@ -30,7 +30,7 @@ it.concurrent.for([
     const downMs = Date.now();
     await server.restart();
     child.stdin.end();
-    const { result, reports } = JSON.parse((await lines.next()).value);
+    const { result, reports } = JSON.parse(`${(await lines.next()).value}`);
     expect(result.value).toBeGreaterThan(downMs + LEAST_AGE_MS);
     expect(reports).toEqual([]);
     expect(await ended).toEqual([0, null]);
