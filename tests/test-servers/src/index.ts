@@ -31,7 +31,6 @@ export { fillServer } from "./servers/fill-server.ts";
 export type { Persistence } from "./servers/persistence.ts";
 export type { RealServer, ServerOptions } from "./servers/real-server.ts";
 export { hurryReplicas, replicate } from "./servers/replicate.ts";
-export { untilOldEnough } from "./servers/server-age.ts";
 export { startCluster } from "./servers/start-cluster.ts";
 export { follow, startSentinel, type WatchedServers } from "./servers/start-sentinel.ts";
 export { type ServerPool, startServers } from "./servers/start-servers.ts";

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../network/free-port.ts";
 import { rawCommand } from "../network/raw-command.ts";
 import type { Reply } from "../network/resp.ts";
@@ -17,6 +18,13 @@ import {
 } from "./persistence.ts";
 
 const PORT_ATTEMPTS = 5;
+
+/** Redlatch takes no new lock on a server until this long after the first change of its clock's second. */
+const LEAST_AGE_MS = 500;
+/** It waits this much longer for a master of a Cluster. */
+const CLUSTER_START_MS = 2_000;
+/** A timer can fire a little early. */
+const TIMER_ERROR_MS = 5;
 
 export interface ServerOptions {
   /** @defaultValue "none" */
@@ -43,6 +51,8 @@ export class RealServer implements AsyncDisposable {
   readonly #dataDirectory: string;
   #persistence: Persistence;
   #program: ServerProgram;
+  /** When the program was last started, by the wall clock. */
+  #startedMs = Date.now();
 
   private constructor(start: StartedProgram) {
     const { name, port, options, launch, dataDirectory, program } = start;
@@ -133,6 +143,16 @@ export class RealServer implements AsyncDisposable {
       flags: serverFlags(this.#options, persistence),
       program: this.#options.program,
     });
+    this.#startedMs = Date.now();
+  }
+
+  /** Resolves when the server's last start no longer delays new locks. */
+  async untilOldEnough(): Promise<void> {
+    const firstSecondMs = 1_000 - (this.#startedMs % 1_000);
+    const youngMs = firstSecondMs + LEAST_AGE_MS + (this.#options.cluster ? CLUSTER_START_MS : 0);
+    // A test may have faked the date.
+    const ageMs = Math.max(0, Date.now() - this.#startedMs);
+    if (ageMs < youngMs) await sleep(youngMs - ageMs + TIMER_ERROR_MS);
   }
 
   /** Copies what the server has written so far, so that a later restart can lose everything after it. */

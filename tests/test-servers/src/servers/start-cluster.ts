@@ -2,15 +2,15 @@ import type { Reply } from "../network/resp.ts";
 import { pollUntil } from "../polling.ts";
 import { launchLocalProcess } from "../programs/local-process.ts";
 import type { RealServer, ServerOptions } from "./real-server.ts";
-import { type ServerPool, startAll } from "./start-servers.ts";
+import { type ServerPool, startAll, untilOldEnough } from "./start-servers.ts";
 
 const SLOTS = 16_384;
 const FORMED_WITHIN_MS = 30_000;
 
 /**
- * Starts a real Redis Cluster of masters without replicas. Resolves when every master reports cluster_state:ok. Always
- * uses local processes, because the nodes tell clients their own addresses, which nobody outside a container could
- * reach.
+ * Starts a real Redis Cluster of masters without replicas. Resolves when every master reports cluster_state:ok, and
+ * delays no new lock. Always uses local processes, because the nodes tell clients their own addresses, which nobody
+ * outside a container could reach.
  */
 export async function startCluster(
   masters = 3,
@@ -19,6 +19,7 @@ export async function startCluster(
   const pool = await startAll(masters, { ...options, cluster: true }, launchLocalProcess);
   try {
     await form(pool.servers);
+    await untilOldEnough(pool.servers);
     return pool;
   } catch (error) {
     await pool.stop();

@@ -4,7 +4,7 @@ import { launchLocalProcess } from "../programs/local-process.ts";
 import { type Companion, startCompanion } from "./companion.ts";
 import type { RealServer, ServerOptions } from "./real-server.ts";
 import { hurryReplicas } from "./replicate.ts";
-import { type ServerPool, startAll } from "./start-servers.ts";
+import { type ServerPool, startAll, untilOldEnough } from "./start-servers.ts";
 
 const POLLING = { timeoutMs: 30_000, intervalMs: 50 };
 
@@ -50,6 +50,7 @@ export async function startSentinel({
     await Promise.all(servers.slice(1).map((server) => follow(server, master)));
     while (sentinels.length < sentinelCount) sentinels.push(await watch(servers));
     for (const sentinel of sentinels) await waitForPeers(sentinel, sentinelCount - 1);
+    await untilOldEnough(servers);
     return { sentinel: sentinels[0]!, sentinels, servers, stop, [Symbol.asyncDispose]: stop };
   } catch (error) {
     await stop();

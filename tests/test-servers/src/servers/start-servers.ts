@@ -11,8 +11,11 @@ export interface ServerPool extends AsyncDisposable {
 }
 
 /**
- * Starts `count` independent Redis servers. Resolves when all of them accept commands. They are local processes, or
- * containers with REDLATCH_SERVERS=containers. All servers are ended with this process at the latest.
+ * Starts `count` independent Redis servers. They are local processes, or containers with REDLATCH_SERVERS=containers.
+ * All servers are ended with this process at the latest.
+ *
+ * Resolves when their start no longer delays new locks, which would change a test's commands and times by chance. To
+ * get a server that has just started, restart one.
  *
  * @example
  * ```ts
@@ -24,8 +27,17 @@ export async function startServers(
   count: number,
   options: ServerOptions = {},
 ): Promise<ServerPool> {
-  return startAll(count, options, options.program ? launchLocalProcess : chooseLaunch());
+  const pool = await startAll(
+    count,
+    options,
+    options.program ? launchLocalProcess : chooseLaunch(),
+  );
+  await untilOldEnough(pool.servers);
+  return pool;
 }
+
+export const untilOldEnough = (servers: readonly RealServer[]): Promise<unknown> =>
+  Promise.all(servers.map((server) => server.untilOldEnough()));
 
 /** Starts servers with the given launcher. If one of them fails, the others are stopped. */
 export async function startAll(

@@ -161,6 +161,7 @@ describe.concurrent("a process that starts during an outage", () => {
 
   it("the first lock meets no pause on a new server, nor on an old one after an outage of the network", async (context) => {
     const server = await startServer(context);
+    await server.restart();
     const someKinds = kindsWith("server", "pool");
     for (const { kind, open } of someKinds) {
       const redlock = startProcess(context, open(directly(server)));

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redlock } from "@redlatch/core";
 import {
+  pollUntil,
   type RealServer,
   startCluster,
   startServers,
   tcpProxy,
-  untilOldEnough,
 } from "@redlatch/test-servers";
 import { describe, it, type TestContext, vi } from "vitest";
 import { directly, kindsWith } from "../../adapters/client-kinds.ts";
@@ -70,27 +70,13 @@ describe.concurrent("a server that has just started", () => {
   it.for(kindsWith("cluster"))(
     "over $kind, a master that has just begun to accept keys delays a try",
     async ({ open }, context) => {
-      const startMs = performance.now();
-      const { servers } = await stopAfter(context, startCluster(1));
-      const redlock = await connectClient(context, open(directly(servers[0]!)));
-      await expectDelay(context, redlock, startMs + CLUSTER_START_MS + LEAST_AGE_MS);
+      const server = (await stopAfter(context, startCluster(1))).servers[0]!;
+      const downMs = await restart(server);
+      await pollUntil("the master accepts keys", () => server.command("SET", "ready", "1"));
+      const redlock = await connectClient(context, open(directly(server)));
+      await expectDelay(context, redlock, downMs + CLUSTER_START_MS + LEAST_AGE_MS);
     },
   );
-
-  it("a key that comes back after a new process has asked still keeps that process out", async (context) => {
-    const server = await startServer(context);
-    // If the machine is so busy that the server is old before the key is set, the trial shows nothing.
-    for (let trial = 0; trial < 10; trial++) {
-      const downMs = await restart(server);
-      const trying = connect(context, server).tryAcquire("a");
-      await sleep(100);
-      await server.command("SET", "lock:a", "holder", "PX", "60000", "NX");
-      const isInTime = performance.now() < downMs + LEAST_AGE_MS;
-      const lease = await trying;
-      if (isInTime) return context.expect(lease).toBeNull();
-    }
-    context.expect.unreachable("no trial was in time");
-  });
 
   it("a holder puts its key back on a server that has just started", async (context) => {
     const server = await startServer(context);
@@ -102,7 +88,6 @@ describe.concurrent("a server that has just started", () => {
 
   it("a server that has just started beside two older ones gets the keys of the first lease", async (context) => {
     const { servers } = await stopAfter(context, startServers(3));
-    await untilOldEnough(...servers);
     await servers[2]!.restart();
     const nodes = servers.map((server) => createNode(context, server));
     const { held } = await hold(context, lockOver(context, nodes));
@@ -111,8 +96,9 @@ describe.concurrent("a server that has just started", () => {
 
   it("an older server does not abstain, and neither does a new one with restartGuard: false", async (context) => {
     const server = await startServer(context);
+    await server.restart();
     await connect(context, server, { restartGuard: false }).acquire("a");
-    await untilOldEnough(server);
+    await server.untilOldEnough();
     await connect(context, server).acquire("b");
     context.expect(await countAbstentions(server)).toBe(0);
   });
@@ -125,13 +111,31 @@ describe.concurrent("a server that has just started", () => {
   });
 });
 
+/** Restarts a server just after the change of a second, so that it stays young for as long as it can. */
+async function restartForLongDelay(server: RealServer): Promise<void> {
+  await server.kill();
+  await sleep(1_000 - (Date.now() % 1_000));
+  await server.restart();
+}
+
+it("a key that comes back after a new process has asked still keeps that process out", async (context) => {
+  const server = await startServer(context);
+  await restartForLongDelay(server);
+  const trying = connect(context, server).tryAcquire("a");
+  await pollUntil("the server has abstained", () => countAbstentions(server));
+  await server.command("SET", "lock:a", "holder", "PX", "60000", "NX");
+  context.expect(await trying).toBeNull();
+});
+
 it("under Vitest's fake timers, a first lock waits for a new server, and later calls time out as usual", async (context) => {
   const server = await startServer(context);
+  await restartForLongDelay(server);
   const node = createNode(context, server);
   vi.useFakeTimers();
   context.onTestFinished(() => void vi.useRealTimers());
   const redlock = new Redlock([node]);
   const lease = await redlock.acquire("a");
+  context.expect(await countAbstentions(server)).toBeGreaterThan(0);
   const waiting = redlock.acquire("a", { waitMs: 100 }).catch(({ code }) => code);
   await vi.advanceTimersByTimeAsync(100);
   context.expect(await waiting).toBe("RESOURCE_HELD");
