@@ -14,6 +14,7 @@ import type { OutageWatch } from "./outage-times.ts";
 import { createRefusal, throwIfUnsupported } from "./refusal.ts";
 import { explainTimeout, isHeldRefusal } from "./timeout.ts";
 import type { LookupPolicy } from "./wait-policy.ts";
+import { mayGrant } from "./young-servers.ts";
 
 /**
  * One call that acquires a lock: what its next attempt asks for, when that is sent, and when the call is over. The three
@@ -193,8 +194,8 @@ export abstract class Call {
       this.waitsForSlowNodes = false;
       return;
     }
-    abandoned.onDecision(decideVerdict, (verdict) => {
-      if (verdict === "won") this.waitsForSlowNodes = true;
+    abandoned.onDecision(decideVerdict, () => {
+      if (mayGrant(abandoned)) this.waitsForSlowNodes = true;
     });
   }
 

@@ -41,7 +41,7 @@ export async function explainFailure(
     holder: rival.nodes >= quorumSize(nodes) ? rival : undefined,
     takenResource: findTakenResource(primitive.resources, votes, rival),
     abandoned: decideVerdict(tally) ? undefined : round,
-    startDelayMs: findStartDelayMs(votes, tally),
+    startDelayMs: findStartDelayMs(round),
   };
 }
 

@@ -135,7 +135,8 @@ export function repairOtherChoice(keys: RepairedKeys, index: number, vote: Vote)
 
 /**
  * Sets the keys on a server that has abstained because it has just started. Otherwise the first lease on three new
- * servers could be on only two, and would not survive the loss of one.
+ * servers could be on only two, and would not survive the loss of one. A lock by owner is handed over at once, so it
+ * gets no repair after a late answer.
  */
 export function repairYoungNode(keys: RepairedKeys, index: number, vote: Vote): void {
   if (vote.outcome === "failed" && isYoung(vote.cause))

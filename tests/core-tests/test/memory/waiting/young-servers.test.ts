@@ -12,7 +12,7 @@ import {
 import type { SendOptions } from "@redlatch/core/internal";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { findYoungError } from "../../../../../packages/connection/src/server-check/abstention.ts";
-import { late, only, pause, refused } from "../recording-node.ts";
+import { first, late, only, pause, refused, slowReply } from "../recording-node.ts";
 import { createSetup, heard, type TestSetup } from "../test-setup.ts";
 
 /**
@@ -117,6 +117,33 @@ it.each([1, 3])("%i young servers that name a holder refuse a try immediately", 
   expect(setup.clock.monotonicMs()).toBe(0);
 });
 
+it("an attempt that two servers deny is reported, although a young server has answered first", async () => {
+  const setup = startNodes(1_000, 0, 0);
+  setup.occupy([1, 2]);
+  setup.node(1).fault = slowReply(setup.clock, 5);
+  setup.node(2).fault = slowReply(setup.clock, 10);
+  const redlock = setup.redlock();
+  const attempts = heard(redlock, "attempt");
+  expect(await setup.run(redlock.tryAcquire("a"))).toBeNull();
+  expect(attempts).toMatchObject([{ verdict: "lost" }]);
+});
+
+it("a try beside a stale key waits for a young server that is also slow", async () => {
+  const setup = startNodes(0, 0, 1_000);
+  setup.occupy([0]);
+  setup.node(2).fault = late(setup.clock, 50);
+  await setup.release(await setup.run(setup.redlock().tryAcquire("a")));
+  await setup.clock.advance(100);
+});
+
+it("a try has its outageWaitMs after the delay", async () => {
+  const setup = startNodes(1_400);
+  const trying = setup.redlock().tryAcquire("a", { outageWaitMs: 1_000 });
+  await setup.clock.advance(1_000);
+  setup.node(0).fault = only("acquire", first(1, refused));
+  await setup.release(await setup.run(trying));
+});
+
 it("a try does not wait for a young server if the others are down", async () => {
   const setup = startNodes(1_000, 0, 0);
   for (const index of [1, 2]) setup.node(index).fault = only("acquire", refused);
@@ -182,9 +209,9 @@ it("calls in the local queue do not count the delay against their waitMs", async
 it("a call has its waitMs after the delay, and a later call has no more than that", async () => {
   const setup = startNodes(1_400);
   const redlock = setup.redlock({ waitMs: 100 });
-  const first = setup.failure(redlock.acquire("a"));
+  const delayed = setup.failure(redlock.acquire("a"));
   setup.clock.after(300, () => setup.occupy([0]));
-  expect(await first).toMatchObject({ code: "RESOURCE_HELD" });
+  expect(await delayed).toMatchObject({ code: "RESOURCE_HELD" });
   expect(setup.clock.monotonicMs()).toBe(1_500);
   await setup.failure(redlock.acquire("a"));
   expect(setup.clock.monotonicMs()).toBe(1_600);
@@ -200,9 +227,9 @@ it("concurrent calls with waitMs: 0 all get a permit if there is room", async ()
 it("of two tries that overlap in the delay, exactly one runs", async () => {
   const setup = startNodes(1_400, 1_400, 400);
   const call = () => setup.redlock().tryUsing("a", () => pause(setup.clock, 50));
-  const first = call();
+  const earlier = call();
   await setup.clock.advance(700);
-  const results = await setup.run(Promise.all([first, call()]));
+  const results = await setup.run(Promise.all([earlier, call()]));
   expect(results.filter(({ ran }) => ran)).toHaveLength(1);
 });
 
@@ -251,6 +278,19 @@ describe("a server that never gets old", () => {
     });
     expect(setup.clock.monotonicMs()).toBe(6_000);
     expect(failed).toHaveLength(1);
+  });
+
+  it("a server that never gets old is also an outage if the clock stands still", async () => {
+    const setup = createSetup(1);
+    startNode(setup, 0, Infinity, 2_000);
+    const clock = {
+      monotonicMs: () => 0,
+      wallMs: () => 0,
+      after: setup.clock.after.bind(setup.clock),
+    };
+    const trying = setup.redlock({ clock }).tryAcquire("a");
+    expect(await setup.failure(trying)).toMatchObject({ reason: "outage" });
+    expect(setup.clock.monotonicMs()).toBe(6_000);
   });
 
   it("a server that never gets old adds 6 seconds to a waitMs, however many other calls it delays", async () => {
