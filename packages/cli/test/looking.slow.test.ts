@@ -182,7 +182,9 @@ it.concurrent("status and doctor report the pause that a lock would begin, and t
   });
   const { nodes } = JSON.parse((await call("status --json job", "10m")).text);
   const node = `127.0.0.1:${first.port}`;
-  test.expect(nodes).toEqual([{ node, state: "quarantined", quarantinedMs: 600_000 }]);
+  test
+    .expect(nodes)
+    .toEqual([{ node, state: "quarantined", quarantinedMs: 600_000, isPending: true }]);
   test.expect(await call("doctor --strict --skip latency,clock", "10m")).toEqual({
     code: 1,
     text: test.expect.stringMatching(

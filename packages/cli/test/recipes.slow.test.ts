@@ -58,7 +58,7 @@ async function createSite(
     /** Begins the pause of the restart guard, and ends it by moving its beginning back. */
     async skipPause(): Promise<void> {
       if (!guard) return;
-      await run("redlatch status any");
+      await run("redlatch doctor --only restart-guard");
       const [setup, beganMs] = String(await server.command("GET", MARKER)).split(" ");
       await server.command("SET", MARKER, `${setup} ${Number(beganMs) - 60_000}`);
     },

@@ -16,7 +16,7 @@ interface StatusOptions extends NodeOptions {
 
 const DESCRIPTION = `Say who holds a lock, since when and for how long. Changes nothing.
 
-With a restart guard, a server that is new or has restarted stays in quarantine until the guard's pause has begun and ended. An attempt to lock begins it, and so does redlatch doctor --only restart-guard.
+With a restart guard, a server that is new or has restarted stays in quarantine until the guard's pause has begun and ended. An attempt to lock begins it, and so does redlatch doctor --only restart-guard. Until then, --json marks the server with isPending.
 
 Prints "since unknown" if the lock has no fencing token, or while the library's minHoldMs keeps it beyond its TTL. The --min-hold of run does not hide the time.
 

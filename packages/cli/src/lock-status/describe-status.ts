@@ -79,15 +79,12 @@ export function statusJson(status: LockStatus, { keyPrefix }: LockSettings): obj
     holder: holder ? { ...holder, since } : null,
     permits: permits?.map((permit) => ({ resource: permit.resource, holder: permit.holder })),
     readers,
-    nodes: nodes.map(nodeJson),
+    nodes: nodes.map((node) =>
+      node.state === "failed"
+        ? { node: node.node, state: node.state, reason: reasonText(node.cause) }
+        : node,
+    ),
   };
-}
-
-function nodeJson(inspection: NodeInspection): object {
-  const { node, state } = inspection;
-  if (state === "failed") return { node, state, reason: reasonText(inspection.cause) };
-  if (state === "quarantined") return { node, state, quarantinedMs: inspection.quarantinedMs };
-  return inspection;
 }
 
 type Holding = NonNullable<LockStatus["holder"]>;
