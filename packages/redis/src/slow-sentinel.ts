@@ -4,9 +4,9 @@ import type { Sentinel } from "./client.ts";
 const LOOK_EVERY_MS = 250;
 
 /**
- * Calls back if a sentinel's first connection takes about half a second or more. It may be waiting for a master that is
- * down, which no event of node-redis 5 reports. The sentinel has to be connecting at two looks in a row, because one task
- * that blocks the process must not make it look slow.
+ * Calls back if a sentinel's first connection lasts for two looks in a row, which is 250 to 500 ms. It may be waiting for
+ * a master that is down, which no event of node-redis 5 reports. One look is not enough, because a task that blocks the
+ * process must not make the sentinel look slow.
  */
 export function watchForSlowConnection(sentinel: Sentinel, onSlow: () => void): void {
   // The program may call `connect()` after it has created the node.

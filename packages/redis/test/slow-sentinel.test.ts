@@ -28,6 +28,7 @@ it.each([
   [0, 400, false],
   [0, 600, true],
   [3_100, 3_400, false],
+  [3_240, 3_510, true],
   [3_100, 3_700, true],
   [Infinity, Infinity, false],
 ])("a sentinel that connects from %d ms to %d ms is slow: %s", (openMs, readyMs, expected) => {
