@@ -127,6 +127,24 @@ it("a key that comes back after a new process has asked still keeps that process
   context.expect(await trying).toBeNull();
 });
 
+it("fake timers that race ahead do not turn the delay into an outage", async (context) => {
+  const server = await startServer(context);
+  await restartForLongDelay(server);
+  const node = createNode(context, server);
+  // Like those of `node:test`, they leave the monotonic clock alone.
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  context.onTestFinished(() => void vi.useRealTimers());
+  // These timers would also end a round that a busy machine holds up.
+  const redlock = new Redlock([node], { ttlMs: 3_600_000, nodeTimeoutMs: Infinity });
+  const trying = redlock.tryUsing("a", () => "done").catch((error) => error);
+  for (let step = 0; step < 40; step++) {
+    // A round trip lets real time pass for the lock's commands.
+    const hasAbstained = (await countAbstentions(server)) > 0;
+    if (hasAbstained) await vi.advanceTimersByTimeAsync(500);
+  }
+  context.expect(await trying).toEqual({ ran: true, value: "done" });
+});
+
 it("under Vitest's fake timers, a first lock waits for a new server, and later calls time out as usual", async (context) => {
   const server = await startServer(context);
   await restartForLongDelay(server);
