@@ -2,6 +2,7 @@ import { launchContainer } from "../programs/container.ts";
 import { launchLocalProcess } from "../programs/local-process.ts";
 import type { LaunchProgram } from "../programs/server-program.ts";
 import { RealServer, type ServerOptions } from "./real-server.ts";
+import { SparePools } from "./spare-pools.ts";
 
 /** Independent real servers that are stopped together. */
 export interface ServerPool extends AsyncDisposable {
@@ -9,6 +10,8 @@ export interface ServerPool extends AsyncDisposable {
   /** Ends all servers, even those that hang, and removes their data. */
   stop(): Promise<void>;
 }
+
+const spares = new SparePools<ServerPool>();
 
 /**
  * Starts `count` independent Redis servers. They are local processes, or containers with REDLATCH_SERVERS=containers.
@@ -27,11 +30,12 @@ export async function startServers(
   count: number,
   options: ServerOptions = {},
 ): Promise<ServerPool> {
-  const pool = await startAll(
-    count,
-    options,
-    options.program ? launchLocalProcess : chooseLaunch(),
-  );
+  const launch = options.program ? launchLocalProcess : chooseLaunch();
+  const start = (): Promise<ServerPool> => startAll(count, options, launch);
+  // A container takes too long to start for a test that may never come.
+  const pool = await (launch === launchLocalProcess
+    ? spares.take(JSON.stringify([count, options]), start)
+    : start());
   await untilOldEnough(pool.servers);
   return pool;
 }
