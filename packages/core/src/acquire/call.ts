@@ -3,9 +3,9 @@ import { decideVerdict } from "../base/tally.ts";
 import type { Place } from "../line/place.ts";
 import { findBlockingPauseMs } from "../nodes/server-check.ts";
 import type { Turn } from "../queue/turn.ts";
+import type { Overtime } from "../quorum/overtime.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
-import type { Overtime } from "../quorum/timed-round.ts";
 import { longestBackoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Engine } from "./engine.ts";
@@ -75,9 +75,10 @@ export abstract class Call {
     return false;
   }
 
-  /** How long the next round may go on after its timeouts. Only a `TryCall` differs from the default. */
-  chooseOvertime(): Overtime | undefined {
-    return undefined;
+  /** How long the next round may go on after its timeouts. Another attempt follows while some of `waitMs` is left. */
+  chooseOvertime(): Overtime {
+    const { wait } = this;
+    return { callStartMs: wait.countedSinceMs(), isRepeated: () => wait.leftMs() > 0 };
   }
 
   /** Adds the line of waiters to the commands that set the keys. Only a `LineCall` respects the line. */

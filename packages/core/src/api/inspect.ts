@@ -45,7 +45,7 @@ export interface Inspection {
 
 /** Asks every node who holds `resource`. Waits until all have answered or reached their timeouts. */
 export async function inspect(
-  { engine, settings, guardAction }: OpenedInspection,
+  { engine, settings, guardAction, overtime }: OpenedInspection,
   resource: string,
   lines?: readonly string[],
 ): Promise<Inspection> {
@@ -56,6 +56,7 @@ export async function inspect(
   const round = sendRound(engine.nodeGroup, {
     key: mutex.key,
     settings,
+    overtime,
     hasEnoughVotes: needsEveryVote,
     send(node, index, onVote, options) {
       const serverCheck = reportPause(settings, (abstention) => {
@@ -69,7 +70,7 @@ export async function inspect(
   });
   await round.complete();
   const guards = settings.restartGuard
-    ? await examineAll(engine.nodeGroup, settings, guardAction)
+    ? await examineAll(engine.nodeGroup, settings, guardAction, overtime)
     : [];
   const nodes = round.votes.map((vote, index) =>
     toNodeInspection(vote, guards[index] ?? pauses[index]),

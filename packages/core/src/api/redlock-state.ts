@@ -7,6 +7,7 @@ import type { RedisNode } from "../base/redis-node.ts";
 import { resolveOptions, type Settings } from "../base/settings.ts";
 import { checkVersion, VERSION } from "../base/version.ts";
 import { createNodeGroup } from "../nodes/node-group.ts";
+import type { Overtime } from "../quorum/overtime.ts";
 import type { GuardAction } from "../quorum/restart-guard.ts";
 
 /** What a call runs with. */
@@ -18,6 +19,8 @@ export interface OpenedCall {
 /** What `inspect` runs with. */
 export interface OpenedInspection extends OpenedCall {
   readonly guardAction: Exclude<GuardAction, "trust">;
+  /** Its rounds share the time for a stall. */
+  readonly overtime: Overtime;
 }
 
 /** The inside of a Redlock, on which its own methods and all features build. */
@@ -55,7 +58,8 @@ export class RedlockState {
 
   /** @throws RedlockClosedError (CLOSED) after `close()`. */
   openInspection(): OpenedInspection {
-    return { ...this.open(), guardAction: this.guardAction };
+    const overtime = { callStartMs: this.settings.clock.monotonicMs() };
+    return { ...this.open(), guardAction: this.guardAction, overtime };
   }
 
   /** @throws RedlockClosedError (CLOSED) after `close()`. */

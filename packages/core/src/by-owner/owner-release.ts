@@ -4,6 +4,7 @@ import { lossReason, majorityAnswer } from "../base/tally.ts";
 import { keyValue, type Vote } from "../base/vote.ts";
 import { BY_OWNER_RELEASE } from "../lua/scripts.generated.ts";
 import { publishOptions, type ScriptCommand } from "../nodes/script.ts";
+import type { Overtime } from "../quorum/overtime.ts";
 import type { Round } from "../quorum/round.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import type { OwnerCall } from "./owner-call.ts";
@@ -19,13 +20,15 @@ import { repeatDeletion } from "./repeat-deletion.ts";
  */
 export class OwnerRelease {
   readonly #call: OwnerCall;
+  readonly #overtime: Overtime;
   /** The rounds that a majority has answered. */
   readonly #rounds: Round[] = [];
   /** Its command also names the tokens of all earlier deletions. */
   #lastDeletion: { readonly command: ScriptCommand; readonly round: Round } | undefined;
 
-  constructor(call: OwnerCall) {
+  constructor(call: OwnerCall, overtime: Overtime) {
     this.#call = call;
+    this.#overtime = overtime;
   }
 
   /** Sends rounds until one finds no new token. After `unreachable`, another call goes on with the same tokens. */
@@ -63,7 +66,9 @@ export class OwnerRelease {
   #send(tokens: readonly string[]): Round {
     const { engine, settings } = this.#call;
     const command = buildCommand(this.#call, tokens);
-    const round = runOnAllNodes(engine.nodeGroup, settings, () => command);
+    const round = runOnAllNodes(engine.nodeGroup, settings, () => command, {
+      overtime: this.#overtime,
+    });
     engine.nodeGroup.background.track(round.complete(), settings.waitUntil);
     if (tokens.length > 0) this.#lastDeletion = { command, round };
     return round;

@@ -6,6 +6,7 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 import { requestVote } from "../nodes/run-script.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
 import { KeyStates } from "../quorum/key-states.ts";
+import type { Overtime } from "../quorum/overtime.ts";
 import { explainAbstention, withRestartGuard } from "../quorum/restart-guard.ts";
 import type { Round } from "../quorum/round.ts";
 import { sendBesideSuspects } from "../quorum/suspects.ts";
@@ -19,7 +20,11 @@ import { listOwnersTokens, parseOwnersVote } from "./owner-mutex.ts";
  *
  * @param tokensToUnify - The keys with these tokens all get the same new one.
  */
-export function replaceTokens(call: OwnerCall, tokensToUnify: readonly string[] = []): Round {
+export function replaceTokens(
+  call: OwnerCall,
+  overtime: Overtime,
+  tokensToUnify: readonly string[] = [],
+): Round {
   const { engine, settings, mutex } = call;
   const { nodeGroup } = engine;
   const command = buildCommand(call, tokensToUnify);
@@ -36,7 +41,12 @@ export function replaceTokens(call: OwnerCall, tokensToUnify: readonly string[] 
       else onVote(vote);
     });
   };
-  return sendBesideSuspects(nodeGroup, servers.keyStates, { key: mutex.key, settings, send });
+  return sendBesideSuspects(nodeGroup, servers.keyStates, {
+    key: mutex.key,
+    settings,
+    send,
+    overtime,
+  });
 }
 
 function buildCommand(

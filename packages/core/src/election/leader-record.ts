@@ -7,6 +7,7 @@ import { findHolder, isComplete, quorumSize, type Tally } from "../base/tally.ts
 import { readDenial, type Vote } from "../base/vote.ts";
 import { ELECTION_READ_LEADER, ELECTION_WRITE_RECORD } from "../lua/scripts.generated.ts";
 import type { HeldLock } from "../queue/held-lock.ts";
+import { REPEATED } from "../quorum/overtime.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import type { Leader } from "./election-types.ts";
 
@@ -22,13 +23,18 @@ export const recordKeys = (node: RedisNode, key: string): readonly string[] => [
 export function writeRecord({ token, claim }: HeldLock, ttlMs: number): void {
   const { nodeGroup, settings, primitive, value, fence } = claim;
   const args = [value, `${token} ${fence}`, String(ttlMs)];
-  const round = runOnAllNodes(nodeGroup, settings, (node) => ({
-    script: ELECTION_WRITE_RECORD,
-    keys: recordKeys(node, primitive.key),
-    args,
-    // The work begins now, so the record must not wait for a second round trip.
-    sendsText: true,
-  }));
+  const round = runOnAllNodes(
+    nodeGroup,
+    settings,
+    (node) => ({
+      script: ELECTION_WRITE_RECORD,
+      keys: recordKeys(node, primitive.key),
+      args,
+      // The work begins now, so the record must not wait for a second round trip.
+      sendsText: true,
+    }),
+    { overtime: REPEATED },
+  );
   nodeGroup.background.track(round.complete(), settings.waitUntil);
 }
 
@@ -47,7 +53,7 @@ export async function readLeader(
       args: [],
       isRepeatable: true,
     }),
-    (tally, votes) => findLeader(votes, tally) !== undefined,
+    { hasEnoughVotes: (tally, votes) => findLeader(votes, tally) !== undefined },
   );
   const found = await round.until((tally) => findLeader(round.votes, tally));
   if (found === "unreachable") throw new QuorumUnreachableError([name], round.votes, round.nodes);

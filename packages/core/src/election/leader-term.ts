@@ -1,6 +1,7 @@
 import { LeaseLostError, type RedlockError } from "../base/errors.ts";
 import { laterBy, laterDeadline, remainingMs } from "../base/validity.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
+import { REPEATED } from "../quorum/overtime.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { LeaderTerm } from "./base-election.ts";
 import type { ElectionSettings } from "./election-options.ts";
@@ -86,7 +87,7 @@ export class QuorumLeaderTerm implements LeaderTerm {
     const { renewDeadlineMs, leaseMs } = this.#settings;
     const from = readClocks(clock);
     this.#health.clearObstacle();
-    await extender.extend();
+    await extender.extend(undefined, REPEATED);
     this.#leadsUntil = laterDeadline(
       this.#leadsUntil,
       laterBy(from, renewDeadlineMs),

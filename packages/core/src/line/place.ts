@@ -4,6 +4,7 @@ import type { Settings } from "../base/settings.ts";
 import type { LineStatus } from "../base/vote.ts";
 import { LINE_LEAVE, TICKET_WIDTH } from "../lua/scripts.generated.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
+import { REPEATED } from "../quorum/overtime.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
 import { runOnAllNodes } from "../quorum/send-round.ts";
 import { FREE_MS, LONGEST_VISIT_MS, SLACK_MS } from "./constants.ts";
@@ -150,8 +151,11 @@ export class Place {
   #removeEntries(): void {
     const { nodeGroup } = this.#lines;
     const command = { script: LINE_LEAVE, keys: [this.#primitive.key], args: ["", "0"] };
-    const round = runOnAllNodes(nodeGroup, this.#settings, (node) =>
-      this.#visit(node, command, { action: "leave" }),
+    const round = runOnAllNodes(
+      nodeGroup,
+      this.#settings,
+      (node) => this.#visit(node, command, { action: "leave" }),
+      { overtime: REPEATED },
     );
     nodeGroup.background.track(round.complete(), this.#settings.waitUntil);
   }

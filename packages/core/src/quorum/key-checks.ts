@@ -4,6 +4,7 @@ import type { Vote } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { requestVote, skippedVote } from "../nodes/run-script.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
+import { REPEATED } from "./overtime.ts";
 import type { Round } from "./round.ts";
 import { createRound } from "./send-round.ts";
 import type { TimedRound } from "./timed-round.ts";
@@ -70,6 +71,8 @@ export class KeyChecks {
     return createRound(this.#nodeGroup, {
       key: command.keys[0] as string,
       settings: this.#settings,
+      // The check takes the place of a release, and gets no more time than that.
+      overtime: REPEATED,
       connectMs: 0,
       send: (node, index, onVote, options) => {
         if (this.#nodeGroup.health[index]?.isSuspected) return onVote(skippedVote(node));

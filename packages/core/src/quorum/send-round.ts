@@ -29,12 +29,13 @@ export function runOnAllNodes(
   nodeGroup: NodeGroup,
   settings: Settings,
   build: (node: RedisNode) => ScriptCommand,
-  hasEnoughVotes?: CancellationRules["hasEnoughVotes"],
+  { hasEnoughVotes, overtime }: Pick<RoundRequest, "hasEnoughVotes" | "overtime"> = {},
 ): Round {
   return sendRound(nodeGroup, {
     key: build(nodeGroup.nodes[0] as RedisNode).keys[0] as string,
     settings,
     hasEnoughVotes,
+    overtime,
     send: (node, _, onVote, options) => requestVote(node, build(node), options, onVote),
   });
 }

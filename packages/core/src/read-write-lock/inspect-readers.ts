@@ -22,7 +22,7 @@ export async function inspectReaders(
   call: OpenedInspection,
   name: string,
 ): Promise<ReadWriteInspection> {
-  const { engine, settings } = call;
+  const { engine, settings, overtime } = call;
   const key = settings.keyPrefix + name;
   // An owner label may contain any text, but not a token that is drawn only now.
   const separator = `\n${settings.random.token()}\n`;
@@ -47,7 +47,7 @@ export async function inspectReaders(
       parse,
       isRepeatable: true,
     }),
-    needsEveryVote,
+    { hasEnoughVotes: needsEveryVote, overtime },
   );
   await round.complete();
   const readers = [...found]

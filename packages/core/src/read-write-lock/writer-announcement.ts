@@ -4,6 +4,7 @@ import { READER_ANNOUNCE_WRITER, SHARED } from "../lua/scripts.generated.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import { requestVote } from "../nodes/run-script.ts";
 import { publishOptions } from "../nodes/script.ts";
+import { REPEATED } from "../quorum/overtime.ts";
 import type { Round } from "../quorum/round.ts";
 import { sendRound } from "../quorum/send-round.ts";
 import { waitingKey } from "./reader.ts";
@@ -41,6 +42,7 @@ export class WriterAnnouncement {
     this.#last = sendRound(this.#nodeGroup, {
       key,
       settings: this.#settings,
+      overtime: REPEATED,
       send: async (node, index, onVote, options) => {
         // Otherwise the previous announcement could come later. It is still the last one, as all nodes are asked at once.
         if (!node.ordered) await this.#last?.voteFrom(index);

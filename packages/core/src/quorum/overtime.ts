@@ -1,0 +1,17 @@
+/*
+ * A round that Redlatch will repeat gets only the timeouts of its nodes, because it takes a further command to make an
+ * adapter replace a dead connection. Any other round outlasts a stall if it needs the answers.
+ */
+
+/** Limits how long a round goes on after the timeouts of its nodes. */
+export interface Overtime {
+  /** When the call began, by the monotonic clock. The wait in a stall counts from here, or else from the round's start. */
+  readonly callStartMs?: number;
+  /** Whether another round would follow a failure now. */
+  readonly isRepeated?: () => boolean;
+  /** Limits the waits in a stall and behind a backlog, in milliseconds from the round's start. */
+  readonly limitMs?: number;
+}
+
+/** For a round that is always repeated, or whose answers no caller needs. */
+export const REPEATED: Overtime = { isRepeated: () => true };
