@@ -78,8 +78,8 @@ it.each([
   ["is never refreshed", 15, { refreshInterval: 0 }],
 ])("`acquire` sends no refresh for a lock that %s", async (_, leftMs, options) => {
   const client = hang(new MemoryClient(), leftMs);
-  await finish(new Mutex(client, "a", options).acquire());
-  expect(client.sentAtMs(/REFRESH/)).toEqual([]);
+  const acquired = new Mutex(client, "a", options).acquire();
+  expect(await finish(acquired.then(() => client.sentAtMs(/REFRESH/)))).toEqual([]);
 });
 
 it.each([3, 15])(
