@@ -9,6 +9,7 @@ import { LocalQueue } from "../queue/local-queue.ts";
 import { Outages } from "../queue/outages.ts";
 import type { TurnHost } from "../queue/turn.ts";
 import { FencingTokenSource } from "../quorum/fencing-token.ts";
+import type { Round } from "../quorum/round.ts";
 import { atMost } from "../runtime/clock.ts";
 import { LinkedList } from "../runtime/linked-list.ts";
 import { SharedTimer } from "../runtime/shared-timer.ts";
@@ -34,6 +35,8 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly runningWork: WaitGroup;
   /** The ID of the latest run of each scheduled job, by its name. */
   readonly latestRuns: Map<string, string>;
+  /** The undo of each `restore` that has just failed, by the token of its handle. */
+  readonly restoreUndos: Map<string, Round>;
 }
 
 export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
@@ -58,7 +61,10 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
 
 /** The state for calls that depend on no other call, like those of another process. */
 export const isolateCalls = (
-  shared: Omit<Engine, "queue" | "outages" | "outageTimes" | "lines" | "subscriptions">,
+  shared: Omit<
+    Engine,
+    "queue" | "outages" | "outageTimes" | "lines" | "subscriptions" | "restoreUndos"
+  >,
 ): Engine => ({
   ...shared,
   queue: new LocalQueue(),
@@ -66,6 +72,7 @@ export const isolateCalls = (
   outageTimes: new OutageTimes(shared.nodeGroup.clock),
   lines: new Lines(shared.nodeGroup),
   subscriptions: new Subscriptions(shared.nodeGroup),
+  restoreUndos: new Map(),
 });
 
 /** Ends all waits, tells the holders, and waits for them and for the commands in progress. */

@@ -1,5 +1,5 @@
 import { findHolder, isComplete, majorityAnswer, quorumSize, type Tally } from "../base/tally.ts";
-import type { Vote } from "../base/vote.ts";
+import { readDenial, type Vote } from "../base/vote.ts";
 import { nameKeyOnNode } from "../nodes/node-group.ts";
 
 /**
@@ -27,7 +27,9 @@ export function decideRestore(
   const quorum = quorumSize(tally.nodes);
   const denials = votes.filter((vote) => vote.outcome === "denied");
   const withoutKeys = denials.filter(({ free }) => free).length;
-  const ofOthers = denials.filter(({ node, token }) => !releasing.has(nameKeyOnNode(node, token)));
+  const ofOthers = denials.filter(
+    (vote) => !releasing.has(nameKeyOnNode(vote.node, readDenial(vote).id)),
+  );
   if (withoutKeys > tally.nodes - quorum || findHolder(ofOthers).nodes >= quorum) return "lost";
   return isComplete(tally) && "contested";
 }

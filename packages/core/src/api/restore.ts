@@ -1,7 +1,7 @@
 import type { Engine } from "../acquire/engine.ts";
 import { LeaseLostError, QuorumUnreachableError, withUsualCauses } from "../base/errors.ts";
 import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
-import { isComplete, type MajorityAnswer, majorityAnswer, quorumSize } from "../base/tally.ts";
+import { isComplete, quorumSize } from "../base/tally.ts";
 import { checkLength, checkOption, normalizeResources } from "../base/validate.ts";
 import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
 import { keyValue, type Vote } from "../base/vote.ts";
@@ -10,9 +10,11 @@ import { LeaseState } from "../lease/lease-state.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
 import { Turn } from "../queue/turn.ts";
 import { Claim } from "../quorum/claim.ts";
+import type { WrapCommand } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
+import { decideRestore, type RestoreVerdict } from "./restore-verdict.ts";
 
 /** Checks a handle, which has come from another process. */
 export function checkHandle(handle: LeaseHandle): void {
@@ -55,22 +57,26 @@ export async function restore(
   });
   const wait = new CancellableWait(nodeGroup.clock, 0, signal, activeWaits);
   let round: Round | undefined;
+  let isLost = false;
   try {
     wait.throwIfStopped();
     const start = readClocks(nodeGroup.clock);
-    round = claim.restore((node) => mutex.restore(node, claim, former.value));
-    const majority = await waitForMajority(claim, round, wait);
+    const undo = engine.restoreUndos.get(handle.token);
+    const previous = undo && { undo, isInterrupted: false };
+    round = claim.restore((node) => mutex.restore(node, claim, former.value), previous);
+    const verdict = await waitForVerdict(claim, round, wait);
     wait.throwIfStopped();
     const { votes, nodes } = round;
-    if (majority === "unknown") throw new QuorumUnreachableError(resources, votes, nodes);
     const leftMs = quorumRemainingMs(votes, nodes);
     const deadline = deadlineAfter(start, leftMs, driftFactor);
-    const validityMs = remainingMs(deadline, readClocks(nodeGroup.clock));
-    if (majority === "no" || validityMs <= 0) {
-      const error = new LeaseLostError(resources, describeLoss(handle, majority, start), votes);
+    isLost = verdict === "lost" || (verdict === "won" && remainingMs(deadline, start) <= 0);
+    if (isLost) {
+      const error = new LeaseLostError(resources, describeLoss(handle, verdict, start), votes);
       // This process has never had the lease.
       throw Object.assign(error, { workStarted: false });
     }
+    const validityMs = remainingMs(deadline, readClocks(nodeGroup.clock));
+    if (verdict !== "won" || validityMs <= 0) throw createRetryError(resources, verdict, round);
 
     claim.hold();
     const heldSince = localHeldSince(handle, start, leftMs);
@@ -83,32 +89,56 @@ export async function restore(
     nodeGroup.events.emit("acquired", { resources, attempts: 1, waitedMs: wait.waitedMs() });
     return leaseState;
   } catch (error) {
-    // The keys get the handle's token back, so that the caller or another receiver can try again.
-    if (round) claim.undo(round, { wrap: (node) => mutex.restore(node, former, claim.value) });
+    // Unless the lease is lost, the keys get the handle's token back, so that any receiver can try again.
+    const giveBack: WrapCommand = (node) => mutex.restore(node, former, claim.value);
+    if (round) noteUndo(engine, handle, claim.undo(round, isLost ? {} : { wrap: giveBack }));
     throw error;
   } finally {
     wait.end();
   }
 }
 
-function waitForMajority(
+function waitForVerdict(
   { nodeGroup, settings }: Claim,
   round: Round,
   wait: CancellableWait,
-): Promise<MajorityAnswer> {
+): Promise<RestoreVerdict> {
   const limitMs = roundTimeoutMs(nodeGroup.nodes, settings);
   return wait.untilDecided(round, (tally) => {
-    const answer = majorityAnswer(tally);
+    const verdict = decideRestore(tally, round.votes, nodeGroup.releasing);
     // If the first nodes keep the keys only briefly, the others may keep them longer.
     const isBrief = quorumRemainingMs(round.votes, tally.nodes) < limitMs;
-    return answer === "yes" && isBrief && !isComplete(tally) ? undefined : answer;
+    return verdict === "won" && isBrief && !isComplete(tally) ? undefined : verdict;
   });
 }
 
-function describeLoss(handle: LeaseHandle, majority: MajorityAnswer, start: Instant): string {
+/** Keeps the next call with this handle from overtaking the undo. */
+function noteUndo({ restoreUndos }: Engine, { token }: LeaseHandle, undo: Round): void {
+  restoreUndos.set(token, undo);
+  undo.onDecision(isComplete, () => {
+    if (restoreUndos.get(token) === undo) restoreUndos.delete(token);
+  });
+}
+
+/** The error of a call that has got no lease, although its handle may still be good. */
+function createRetryError(
+  resources: readonly string[],
+  verdict: RestoreVerdict,
+  { votes, nodes }: Round,
+): QuorumUnreachableError {
+  if (verdict === "unknown") return new QuorumUnreachableError(resources, votes, nodes);
+  const why =
+    verdict === "won"
+      ? "the answers took too long for the rest of the lease"
+      : "another restore of this handle may be in the way, so try again";
+  return new QuorumUnreachableError(resources, votes, nodes, { cause: new Error(why) });
+}
+
+function describeLoss(handle: LeaseHandle, verdict: RestoreVerdict, start: Instant): string {
   const why = "lost: it is no longer held on a majority of the nodes";
   // Only the message depends on the other machine's clock.
-  const isEarly = majority === "no" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
+  const isEarly =
+    verdict === "lost" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
   return isEarly
     ? withUsualCauses(`${why}. Either its handle was restored before, or its keys are gone`)
     : why;

@@ -59,7 +59,15 @@ export class MutexPrimitive implements Primitive {
   restore(node: RedisNode, contents: Contents, formerValue: string): ScriptCommand {
     const command = buildWithFences(MUTEX_RESTORE, this.#keys, node, contents, 0);
     const args = [...command.args, "former", formerValue];
-    return { ...command, args, formerValue, parse: parseRestoreVote, isRepeatable: true };
+    // If it were sent again for its script, it could run after its own undo, and deny the next receiver.
+    return {
+      ...command,
+      args,
+      formerValue,
+      parse: parseRestoreVote,
+      isRepeatable: true,
+      sendsText: true,
+    };
   }
 }
 

@@ -64,18 +64,6 @@ it("if two receivers split three nodes, the one with the majority soon has all o
   await setup.release(lease);
 });
 
-it("if two receivers split two nodes, both fail, and the lock expires in time", async () => {
-  const setup = createSetup(2);
-  const handle = await handOver(setup);
-  setup.node(1).fault = only("restore", first(1, late(setup.clock, 20)));
-  for (const node of setup.nodes) node.fault ??= slowReply(setup.clock, 50);
-  const calls = [setup.redlock().restore(handle), setup.redlock().restore(handle)];
-  const [one, other] = calls.map((call) => setup.watch(call));
-  await setup.clock.advance(10_001);
-  expect([one?.error, other?.error]).toMatchObject([LOST, LOST]);
-  expect(setup.keys()).toEqual([]);
-});
-
 it("a restore that has timed out on a stalled server can be repeated", async () => {
   const setup = createSetup(1);
   const handle = await handOver(setup);

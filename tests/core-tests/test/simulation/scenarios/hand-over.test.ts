@@ -147,7 +147,7 @@ it("two calls that split the nodes both fail, and leave the lock to a third one"
   const slow = (client: number, nodes: number[]): Fault[] =>
     nodes.map((node) => message(node, "look", 1, { client, delayRequestMs: 0.5 }));
   await expectKept([giver, ...receivers], [...slow(1, [0, 1]), ...slow(2, [2, 3])], { nodes: 4 });
-  expect(outcomes).toEqual(["LEASE_LOST", "LEASE_LOST", "released"]);
+  expect(outcomes).toEqual(["QUORUM_UNREACHABLE", "QUORUM_UNREACHABLE", "released"]);
 });
 
 it("a restore whose replies were lost can be repeated", async () => {
