@@ -1,4 +1,4 @@
-import { roundTimeoutMs, type Settings } from "../base/settings.ts";
+import { roundTimeoutMs, type Settings, stallTimeoutMs } from "../base/settings.ts";
 import { decideVerdict } from "../base/tally.ts";
 import type { Place } from "../line/place.ts";
 import { findBlockingPauseMs } from "../nodes/server-check.ts";
@@ -75,10 +75,9 @@ export abstract class Call {
     return false;
   }
 
-  /** How long the next round may go on after its timeouts. Another attempt follows while some of `waitMs` is left. */
+  /** How long the next round may go on after its timeouts. */
   chooseOvertime(): Overtime {
-    const { wait } = this;
-    return { callStartMs: wait.countedSinceMs(), isRepeated: () => wait.leftMs() > 0 };
+    return { callStartMs: this.wait.countedSinceMs(), isRepeated: () => this.#repeatsAfterTimeout };
   }
 
   /** Adds the line of waiters to the commands that set the keys. Only a `LineCall` respects the line. */
@@ -160,6 +159,17 @@ export abstract class Call {
     this.#outageWatch?.end();
     this.#place?.end(this.turn.hasLease);
     this.wait.end();
+  }
+
+  /**
+   * Whether another attempt follows one that times out now. Not if `waitMs` is shorter than a stall, and the nodes keep
+   * the order: the next attempt could not be answered any sooner, and the keys of this one could deny it.
+   */
+  get #repeatsAfterTimeout(): boolean {
+    const { engine, settings, wait } = this;
+    const { nodes, isOrdered } = engine.nodeGroup;
+    if (isOrdered && settings.waitMs < stallTimeoutMs(nodes, settings)) return false;
+    return wait.leftMs() > 0;
   }
 
   get #canTimeOut(): boolean {

@@ -43,7 +43,7 @@ it.each([0, 200, 3_000])(
   async (waitMs) => {
     const world = new Deployment(3);
     stall(world, 60_000);
-    const call = world.redlock({ waitMs }, connecting).acquire("a");
+    const call = world.redlock({ ...TIMEOUT, waitMs }, connecting).acquire("a");
     await expect(world.clock.runUntil(call, waitMs + 510)).rejects.toMatchObject(UNREACHABLE);
   },
 );
@@ -53,10 +53,14 @@ const CALLS = {
   once: (redlock: Redlock) => once(redlock, "a", { keepMs: 1_000 }, () => {}),
 };
 
-/** Makes a call that does not wait, while the connection takes 650 ms to open. */
-function startCold(name: keyof typeof CALLS, options: RedlockOptions): Promise<unknown> {
+/** Makes a call that does not wait, while the connection takes `connectMs` to open. */
+function startCold(
+  name: keyof typeof CALLS,
+  options: RedlockOptions,
+  connectMs = 650,
+): Promise<unknown> {
   const world = new Deployment(1);
-  stall(world, 650);
+  stall(world, connectMs);
   const redlock = world.redlock({ waitMs: 0, ...options }, connecting);
   return world.run<unknown>(CALLS[name](redlock));
 }
@@ -64,10 +68,10 @@ function startCold(name: keyof typeof CALLS, options: RedlockOptions): Promise<u
 it.each(["using", "once"] as const)(
   "%s with waitMs: 0 names nodeTimeoutMs if connecting takes too long, and raising it helps",
   async (name) => {
-    await expect(startCold(name, {})).rejects.toThrow(
-      "no answer within 500 ms (if connecting is slow, raise nodeTimeoutMs): connecting",
+    await expect(startCold(name, {}, 2_500)).rejects.toThrow(
+      "no answer within 2000 ms (if connecting is slow, raise nodeTimeoutMs): connecting",
     );
-    await startCold(name, { nodeTimeoutMs: 1_000 });
+    await startCold(name, { nodeTimeoutMs: 3_000 }, 2_500);
   },
 );
 

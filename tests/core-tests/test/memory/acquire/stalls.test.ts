@@ -2,13 +2,14 @@ import {
   once,
   type RedisNode,
   type RedlockOptions,
+  releaseByOwner,
   runScheduled,
   tryAcquireOrExtendByOwner,
 } from "@redlatch/core";
 import { describe, expect, it } from "vitest";
 import { fenceKey } from "../../../../../packages/core/test/scripts.ts";
 import { createLock, Deployment, KINDS } from "../deployment.ts";
-import { late, notSent, only } from "../recording-node.ts";
+import { late, lost, notSent, only } from "../recording-node.ts";
 import { createSetup, heard } from "../test-setup.ts";
 
 function stall({ servers, clock }: Deployment, ms: number, count = servers.length): void {
@@ -120,7 +121,7 @@ it("a try does not wait out a hung minority after the others have split the vote
   expect(world.clock.now).toBeLessThanOrEqual(3 * 500);
 });
 
-it("a waiting call and the last attempt of once get no more time in a stall", async () => {
+it("the last attempt of once gets no further time for a stall", async () => {
   const world = new Deployment(1);
   const redlock = world.redlock({ waitMs: 0 });
   stall(world, 60_000);
@@ -130,7 +131,111 @@ it("a waiting call and the last attempt of once get no more time in a stall", as
   ];
   const results = await world.run(Promise.allSettled(calls));
   expect(results.map(({ status }) => status)).not.toContain("fulfilled");
-  expect(world.clock.now).toBeLessThanOrEqual(2 * 500);
+  expect(world.clock.now).toBeLessThanOrEqual(2_000 + 500);
+});
+
+it.each([
+  [0, 2_000],
+  [700, 2_000],
+  [1_900, 2_000],
+  [5_000, 5_500],
+])("with a waitMs of %i, a call gives up on a hung server within %i ms", async (waitMs, ms) => {
+  const world = new Deployment(1);
+  stall(world, 60_000);
+  const call = world.redlock().acquire("a", { waitMs });
+  await expect(world.run(call)).rejects.toMatchObject({ reason: "outage" });
+  expect(world.clock.now).toBeGreaterThanOrEqual(Math.max(waitMs, 2_000));
+  expect(world.clock.now).toBeLessThanOrEqual(ms + 500);
+});
+
+it.each([1, 3])(
+  "on %i servers without our scripts, a short wait outlasts a stall with one attempt",
+  async (count) => {
+    const world = new Deployment(count);
+    const redlock = world.redlock();
+    const attempts = heard(redlock, "attempt");
+    stall(world, 1_500);
+    expect((await world.run(redlock.acquire("a", { waitMs: 700 }))).isHeld()).toBe(true);
+    expect(attempts).toHaveLength(1);
+  },
+);
+
+it("a call whose waitMs ends while its connection opens outlasts a stall", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock({}, (node) => ({
+    ...node,
+    ordered: false,
+    notReady: "connecting",
+  }));
+  stall(world, 1_900);
+  expect((await world.run(redlock.acquire("a", { waitMs: 700 }))).isHeld()).toBe(true);
+});
+
+it("a call that goes on waiting repeats a lost command after the node's timeout", async () => {
+  const setup = createSetup(1);
+  setup.node(0).fault = only("acquire", lost);
+  const call = setup.redlock({ retryDelayMs: 10 }).acquire("a");
+  await setup.clock.advance(100);
+  setup.node(0).fault = undefined;
+  const lease = await setup.run(call);
+  expect(setup.clock.now).toBeLessThan(2_000);
+  await setup.release(lease);
+});
+
+it.each([100, 1_000])(
+  "extend outlasts a stall that an automatic extension met %i ms earlier",
+  async (laterMs) => {
+    const world = new Deployment(1);
+    const lease = await world.run(world.redlock().acquire("a"));
+    await world.run(world.sleep(3_250));
+    stall(world, 1_900);
+    await world.run(world.sleep(50 + laterMs).then(() => lease.extend()));
+    expect(lease.remainingMs()).toBeGreaterThan(8_000);
+  },
+);
+
+it("extensions that fail in a row wait for a stall only once", async () => {
+  const world = new Deployment(1);
+  const lease = await world.run(world.redlock().acquire("a", { ttlMs: 10_000 }));
+  stall(world, 60_000);
+  const durationsMs = [];
+  for (let call = 0; call < 3; call++) {
+    const startMs = world.clock.now;
+    await expect(world.run(lease.extend())).rejects.toMatchObject({ reason: "outage" });
+    durationsMs.push(Math.round(world.clock.now - startMs));
+  }
+  expect(durationsMs).toEqual([2_000, 500, 500]);
+});
+
+it("releaseByOwner outlasts a stall with a short outageWaitMs", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock();
+  await world.run(tryAcquireOrExtendByOwner(redlock, "a", { owner: "ann", ttlMs: 10_000 }));
+  stall(world, 1_900);
+  const release = releaseByOwner(redlock, "a", { owner: "ann", outageWaitMs: 600 });
+  expect(await world.run(release)).toBe("released");
+});
+
+it.each([1, 3])("on %i servers, once stores its result after a stall", async (count) => {
+  const world = new Deployment(count);
+  const call = once(world.redlock(), "a", { keepMs: 60_000 }, () => stall(world, 1_900));
+  expect(await world.run(call)).toMatchObject({ ran: true });
+});
+
+it("a vote that is in doubt waits for its comparison in a stall", async () => {
+  const world = new Deployment(3);
+  const compareLate = (node: RedisNode): RedisNode => ({
+    ...node,
+    async send(command, options) {
+      if (/^:\d$/.test(command.at(-2) ?? "")) await world.sleep(1_500);
+      // A server that has a command twice answers like one with two names.
+      else await node.send(command, options).catch(() => {});
+      return node.send(command, options);
+    },
+  });
+  const redlock = world.redlock({}, compareLate);
+  expect((await world.run(redlock.acquire("a", { waitMs: 0 }))).isHeld()).toBe(true);
+  expect(world.clock.now).toBeGreaterThan(1_500);
 });
 
 it("close does not wait out the stall for a try", async () => {

@@ -56,7 +56,7 @@ it("inspect says unreachable if fewer than a quorum answered, and never rejects"
     "free",
     "free",
   ]);
-  expect(setup.clock.now).toBe(500);
+  expect(setup.clock.now).toBe(2_000);
 });
 
 it.each(["a:b", "line\nbreak", ":", "two words", "ünïcode ☃"])(

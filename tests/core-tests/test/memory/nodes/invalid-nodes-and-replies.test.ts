@@ -81,7 +81,7 @@ describe.each(BROKEN)("a node that %s", (_, send, cause) => {
     const failures = heard(redlock, "nodeFailed");
     const error = await setup.failure(redlock.acquire("a", { waitMs: 0 }));
     expect(error).toMatchObject({ code: "QUORUM_UNREACHABLE" });
-    expect(setup.clock.now).toBeLessThanOrEqual(500);
+    expect(setup.clock.now).toBeLessThanOrEqual(2_000);
     await setup.clock.settle();
     expect(setup.keys()).toEqual([]);
     expect(failures).toHaveLength(3);
@@ -311,7 +311,7 @@ describe("nodes", () => {
     const silent = { name: "a", notReady: "still connecting", send: () => new Promise(() => {}) };
     const redlock = new Redlock([silent], { clock: setup.clock });
     const error = await setup.failure(redlock.acquire("a", { waitMs: 0 }));
-    expect((error as Error).message).toMatch(/a: no answer within 500 ms.*: still connecting/);
+    expect((error as Error).message).toMatch(/a: no answer within 2000 ms.*: still connecting/);
   });
 
   it("nodes may not share a name or a client, and no node may occur twice", () => {

@@ -15,6 +15,8 @@ import { notSent } from "../recording-node.ts";
 import { heard } from "../test-setup.ts";
 
 const NO_LIST: RedlockOptions = { onNodeListMismatch: "ignore" };
+/** A chosen timeout turns the wait in a stall off. */
+const ONE_TIMEOUT: RedlockOptions = { ...NO_LIST, waitMs: 0, nodeTimeoutMs: 500 };
 
 /** Makes a node take `stepMs` for each command, one after the other. Commands for the shard `{hung}` get no answer. */
 function slowDown(world: Deployment, stepMs: number, extras: Partial<RedisNode> = {}) {
@@ -94,7 +96,7 @@ it("the calls of several Redlocks on one client count as one batch", async () =>
 
 it("a command times out one timeout after the last answer to an earlier one", async () => {
   const world = new Deployment(1, 0);
-  const redlock = world.redlock({ ...NO_LIST, waitMs: 0 }, slowDown(world, 100));
+  const redlock = world.redlock(ONE_TIMEOUT, slowDown(world, 100));
   await world.run(redlock.using("earlier", work));
   const startMs = world.clock.now;
   startBatch(12, (name) => redlock.acquire(name));
@@ -108,7 +110,7 @@ it("a command times out one timeout after the last answer to an earlier one", as
 
 it("answers to later commands give a hung shard no more time", async () => {
   const world = new Deployment(1);
-  const redlock = world.redlock({ ...NO_LIST, waitMs: 0 }, slowDown(world, 40));
+  const redlock = world.redlock(ONE_TIMEOUT, slowDown(world, 40));
   const hung = redlock.acquire("{hung}");
   startBatch(50, (name) => redlock.using(name, work));
   await expect(world.run(hung)).rejects.toMatchObject({ reason: "outage" });
@@ -122,7 +124,7 @@ it("a driver's own errors for earlier commands are no answers", async () => {
     await world.sleep(++errors * 100);
     throw errors % 2 ? notSent() : new Error("Command timed out");
   };
-  const redlock = world.redlock({ ...NO_LIST, waitMs: 0 }, (node) => ({ ...node, send }));
+  const redlock = world.redlock(ONE_TIMEOUT, (node) => ({ ...node, send }));
   await world.run(Promise.allSettled(startBatch(20, (name) => redlock.acquire(name))));
   expect(world.clock.now).toBe(500);
 });

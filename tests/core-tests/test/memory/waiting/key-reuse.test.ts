@@ -127,7 +127,7 @@ it.each([
     const first = await setup.run(redlock.acquire("a"));
     for (const node of setup.nodes) node.fault = fault;
     const extended = setup.watch(first.extend(3_600_000));
-    await setup.clock.advance(600);
+    await setup.clock.advance(2_100);
     expect(extended.state).not.toBe("pending");
     for (const node of setup.nodes) node.fault = undefined;
     await setup.run(first.extend(10_000));

@@ -106,7 +106,7 @@ it("a lease does not outlive its keys after an extension to a shorter TTL whose 
   const lease = await setup.run(setup.redlock({ ttlMs: 10_000 }).acquire("a"));
   for (const node of setup.nodes) node.fault = only("extend", mute);
   await setup.failure(lease.extend(100));
-  expect(lease.remainingMs()).toBeGreaterThan(9_000);
+  expect(lease.remainingMs()).toBeGreaterThan(7_000);
   for (const { memory } of setup.nodes) {
     expect(memory.dump()["lock:a"]?.remainingMs).toBeGreaterThan(lease.remainingMs());
   }
