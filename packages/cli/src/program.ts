@@ -1,4 +1,5 @@
 import { isRedlockError, type Vote } from "@redlatch/core";
+import { checkRuntime } from "@redlatch/core/internal";
 import { Command, CommanderError } from "commander";
 import { demoCommand } from "./commands/demo.ts";
 import { doctorCommand } from "./commands/doctor.ts";
@@ -52,6 +53,7 @@ export async function run(args: readonly string[], terminal: Terminal): Promise<
   doctorCommand(program.command("doctor"), terminal, finish);
   demoCommand(program.command("demo"), terminal, finish);
   try {
+    checkRuntime();
     checkNodesArgument(own);
     await program.parseAsync(own, { from: "user" });
     return exitCode;

@@ -1,3 +1,5 @@
+import { checkRuntime } from "@redlatch/core/internal";
+
 /** The options of a Redlock, except `signal`, which the configuration of an Upstash client also has. */
 const REDLOCK_OPTIONS = [
   "allowEviction",
@@ -37,9 +39,12 @@ export const PREFIX_ADVICE =
  * unknown options pass, because programs give their client's configuration to the adapter.
  *
  * @param clientPrefix - The `keyPrefix` of the client, if it has one. The same prefix in `options` is no mistake.
+ * @throws Error if the runtime is too old.
  * @throws TypeError for an option of the Redlock, or a misspelt `minReplicas`.
  */
 export function refuseMisplacedOptions(options: object, clientPrefix?: unknown): void {
+  // Every adapter gets here before it listens to its client or connects.
+  checkRuntime();
   for (const name of Object.keys(options)) {
     const fix = findFix(name);
     if (!fix) continue;

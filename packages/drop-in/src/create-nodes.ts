@@ -1,4 +1,5 @@
 import {
+  checkRuntime,
   createNodeGroup,
   type NodeGroup,
   type RedisNode,
@@ -31,6 +32,8 @@ export type CallScript = (
  * timeouts. The nodes are in the order of the clients, and their names are `client 1`, `client 2` and so on.
  */
 export function createNodes(clients: readonly ScriptClient[], call: CallScript): RedisNode[] {
+  // The constructors of all replacements get here.
+  checkRuntime();
   return clients.map((client, index) => ({
     name: `client ${index + 1}`,
     // The replaced packages rely on the order, too. After a reconnect, ioredis repeats commands in their order.
@@ -47,8 +50,16 @@ export function createNodes(clients: readonly ScriptClient[], call: CallScript):
 }
 
 /** Without this listener, the core would print a warning when a server fails. The replaced packages print nothing. */
-const EVENTS = new RedlockEventEmitter();
-EVENTS.on("nodeFailed", () => {});
+function createEvents(): RedlockEventEmitter {
+  const events = new RedlockEventEmitter();
+  events.on("nodeFailed", () => {});
+  return events;
+}
 
-export const groupNodes = (nodes: readonly RedisNode[]): NodeGroup =>
-  createNodeGroup(nodes, systemClock, EVENTS);
+/** Not created at import, where an old runtime would fail before `checkRuntime` can say why. */
+let sharedEvents: RedlockEventEmitter | undefined;
+
+export function groupNodes(nodes: readonly RedisNode[]): NodeGroup {
+  sharedEvents ??= createEvents();
+  return createNodeGroup(nodes, systemClock, sharedEvents);
+}

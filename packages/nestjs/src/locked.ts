@@ -1,4 +1,5 @@
 import type { UsingOptions } from "@redlatch/core";
+import { checkRuntime } from "@redlatch/core/internal";
 import { runWithLease } from "./current-lease.ts";
 import { injectRedlock, readRedlock } from "./inject-redlock.ts";
 import { wrapMethod } from "./wrap-method.ts";
@@ -76,6 +77,7 @@ export function Locked<Method extends (...args: never[]) => Promise<unknown>>(
   // With a second signature, TypeScript also accepts the decorator as a `MethodDecorator`, as in `applyDecorators`.
   (prototype: object, key: string | symbol, descriptor: TypedPropertyDescriptor<Method>): void;
 } {
+  checkRuntime();
   return (prototype, key, descriptor) => {
     wrapMethod(prototype, key, descriptor, async (object, args, callMethod) => {
       const redlock = readRedlock(object, prototype, key);

@@ -1,6 +1,6 @@
 import type { Cron, CronOptions } from "@nestjs/schedule";
 import type { UsingOptions } from "@redlatch/core";
-import { checkIdentifier } from "@redlatch/core/internal";
+import { checkIdentifier, checkRuntime } from "@redlatch/core/internal";
 import { injectRedlock, readRedlock } from "../inject-redlock.ts";
 import { wrapMethod } from "../wrap-method.ts";
 import { isInsideJob, runAsJob } from "./job-context.ts";
@@ -72,6 +72,7 @@ export function LockedCron(
     descriptor: TypedPropertyDescriptor<Method>,
   ): void;
 } {
+  checkRuntime();
   if (typeof options?.name !== "string" || options.name === "") {
     throw new TypeError(
       '@LockedCron has no name for its lock: pass one, as in @LockedCron(schedule, { name: "cleanup" })',

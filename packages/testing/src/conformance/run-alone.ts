@@ -1,4 +1,5 @@
 import type { RedisNode } from "@redlatch/core";
+import { checkRuntime } from "@redlatch/core/internal";
 
 // A test runner may start all cases at once. The case that ends a connection would then make the others fail.
 
@@ -26,6 +27,7 @@ async function schedule(
   test: () => Promise<void>,
   { isAlone }: Pick<Run, "isAlone">,
 ): Promise<void> {
+  checkRuntime();
   const clients = nodes.map((node) => node.client ?? node);
   const earlier = [...unfinished]
     .filter((other) => isAlone || other.isAlone)

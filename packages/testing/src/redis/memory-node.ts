@@ -1,4 +1,5 @@
 import type { RedisNode, SendOptions } from "@redlatch/core";
+import { checkRuntime } from "@redlatch/core/internal";
 import { systemWallClock, type WallClock } from "../clock/wall-clock.ts";
 import { fromByteString, toByteString } from "./bytes.ts";
 import { dumpKeyspace, type MemoryNodeDump } from "./dump.ts";
@@ -247,6 +248,7 @@ function createName(): string {
  * ```
  */
 export function memoryNode(options: MemoryNodeOptions = {}): MemoryNode {
+  checkRuntime();
   const { name = createName(), clock = systemWallClock } = options;
   if (typeof name !== "string" || !name) {
     throw new TypeError(`a node's name must be a non-empty string, got ${String(name)}`);

@@ -1,4 +1,5 @@
 import { Redlock, type RedlockOptions } from "@redlatch/core";
+import { checkRuntime } from "@redlatch/core/internal";
 import type { SimulatedClient } from "./clients/simulated-client.ts";
 import type { Section } from "./clients/workload.ts";
 import { type Drain, drainByTurns } from "./drain.ts";
@@ -112,6 +113,7 @@ export interface SimulationResult {
  * ```
  */
 export async function simulate(options: SimulationOptions): Promise<SimulationResult> {
+  checkRuntime();
   const { seed, Redlock: Class = Redlock } = options;
   if (!Number.isSafeInteger(seed)) throw new TypeError(`seed must be an integer, got ${seed}`);
   const scripts = await recordScripts(Class);
