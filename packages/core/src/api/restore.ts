@@ -57,20 +57,20 @@ export async function restore(
   });
   const wait = new CancellableWait(nodeGroup.clock, 0, signal, activeWaits);
   let round: Round | undefined;
-  let isLost = false;
+  let verdict: RestoreVerdict | undefined;
   try {
     wait.throwIfStopped();
     const start = readClocks(nodeGroup.clock);
     const undo = engine.restoreUndos.get(handle.token);
     const previous = undo && { undo, isInterrupted: false };
     round = claim.restore((node) => mutex.restore(node, claim, former.value), previous);
-    const verdict = await waitForVerdict(claim, round, wait);
+    verdict = await waitForVerdict(claim, round, wait);
     wait.throwIfStopped();
     const { votes, nodes } = round;
     const leftMs = quorumRemainingMs(votes, nodes);
     const deadline = deadlineAfter(start, leftMs, driftFactor);
-    isLost = verdict === "lost" || (verdict === "won" && remainingMs(deadline, start) <= 0);
-    if (isLost) {
+    const hasExpired = verdict === "won" && remainingMs(deadline, start) <= 0;
+    if (verdict === "lost" || hasExpired) {
       const error = new LeaseLostError(resources, describeLoss(handle, verdict, start), votes);
       // This process has never had the lease.
       throw Object.assign(error, { workStarted: false });
@@ -91,7 +91,8 @@ export async function restore(
   } catch (error) {
     // Unless the lease is lost, the keys get the handle's token back, so that any receiver can try again.
     const giveBack: WrapCommand = (node) => mutex.restore(node, former, claim.value);
-    if (round) noteUndo(engine, handle, claim.undo(round, isLost ? {} : { wrap: giveBack }));
+    const wrap = verdict === "lost" ? undefined : giveBack;
+    if (round) noteUndo(engine, handle, claim.undo(round, { wrap }));
     throw error;
   } finally {
     wait.end();

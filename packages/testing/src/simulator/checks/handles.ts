@@ -4,10 +4,20 @@ import type { SimulatedNode } from "../nodes/simulated-node.ts";
 import type { Attempt, Attempts } from "../tracking/attempts.ts";
 import type { World } from "../world.ts";
 
-/** Checks that a handle gives at most one lease, and that neither its giver nor a `restore` that fails deletes its lock. */
+/** Stands for the holder on a node that has no keys. */
+const NOBODY = "";
+
+/**
+ * Checks that a handle gives at most one lease, and that its giver deletes no keys. A `restore` that fails may delete
+ * its keys only if the nodes have shown that the lease is lost.
+ */
 export class Handles {
   readonly #world: World;
   readonly #attempts: Attempts;
+  readonly #nodes: number;
+  readonly #quorum: number;
+  /** By restoration: the nodes that have denied it, by the token that they have named. */
+  readonly #denials = new Map<Attempt, Map<string, Set<SimulatedNode>>>();
   /** By the attempt that was handed over: the restorations that have led to a lease. */
   readonly #winners = new Map<Attempt, Attempt[]>();
   /** The same for the nodes that have got its keys again after a swap, and so cannot know of that. */
@@ -15,9 +25,11 @@ export class Handles {
   /** The same for the processes that have called `restore`. */
   readonly #receivers = new Map<Attempt, Set<string>>();
 
-  constructor(world: World, attempts: Attempts) {
+  constructor(world: World, attempts: Attempts, nodes: number, quorum: number) {
     this.#world = world;
     this.#attempts = attempts;
+    this.#nodes = nodes;
+    this.#quorum = quorum;
   }
 
   sent({ kind, token, from, swapsBack }: Message): void {
@@ -26,7 +38,7 @@ export class Handles {
     const { former, isLease, isHandedOver } = attempt;
     if (former) addTo(this.#receivers, former, from);
     if (kind !== "release") return;
-    if (former && !isLease && !swapsBack)
+    if (former && !isLease && !swapsBack && !this.#isLost(attempt))
       this.#world.violate("handle", `${from} deletes the lock of ${former.token} without a lease`);
     if (isHandedOver && !this.#receivers.get(attempt)?.has(from))
       this.#world.violate("handle", `${from} releases ${token} after its hand-over`);
@@ -37,6 +49,13 @@ export class Handles {
     if (attempt?.former && hasSwapped(message, reply)) {
       attempt.swappedOn.add(node);
       attempt.former.replacedOn.add(node);
+    } else if (attempt?.former && message.kind === "look" && !(reply instanceof Error)) {
+      const holder = /^held \S+ ([^:]*)/.exec(String(reply))?.[1] ?? NOBODY;
+      addTo(
+        this.#denials.getOrInsertComputed(attempt, () => new Map()),
+        holder,
+        node,
+      );
     }
     // A duplicate of the first acquisition, or a late repair.
     if (message.kind === "acquire") this.#noteRevivals(node, message.keys);
@@ -64,6 +83,13 @@ export class Handles {
     this.#world.violate("handle", `${process.id} ${message}`);
   }
 
+  /** Whether too many nodes had no keys for a restoration, or another holder had a majority. */
+  #isLost(attempt: Attempt): boolean {
+    return [...(this.#denials.get(attempt) ?? [])].some(([holder, { size }]) =>
+      holder === NOBODY ? size > this.#nodes - this.#quorum : size >= this.#quorum,
+    );
+  }
+
   #noteRevivals(node: SimulatedNode, keys: readonly string[]): void {
     const { nowMs } = this.#world;
     for (const key of keys) {
@@ -77,6 +103,6 @@ export class Handles {
   }
 }
 
-function addTo<Value>(sets: Map<Attempt, Set<Value>>, attempt: Attempt, value: Value): void {
-  sets.getOrInsertComputed(attempt, () => new Set()).add(value);
+function addTo<Key, Value>(sets: Map<Key, Set<Value>>, key: Key, value: Value): void {
+  sets.getOrInsertComputed(key, () => new Set()).add(value);
 }

@@ -23,16 +23,24 @@ export const CLEARING_UP: readonly Mutation[] = [
     name: "the undo of a failed restore",
     violates: ["leftover"],
     where: "restore",
-    anchor: "if ($round) $claim.undo(",
-    replacement: "if (false) $claim.undo(",
+    anchor: "if ($round) $noteUndo(",
+    replacement: "if (false) $noteUndo(",
   },
   {
     // The undo of a restore does not delete the keys, so that the handle can be restored again.
     name: "the swap back after a failed restore",
     violates: ["handle"],
     where: "restore",
-    anchor: "{ wrap: ($node) => $mutex.restore($node, $former, $claim.value) }",
-    replacement: "{}",
+    anchor: "$claim.undo($round, { wrap })",
+    replacement: "$claim.undo($round)",
+  },
+  {
+    // Receivers that split the vote have not lost the lease, so they give the handle its keys back.
+    name: "the contest of restores",
+    violates: ["handle"],
+    where: "decideRestore",
+    anchor: '$isComplete($tally) && "contested"',
+    replacement: '"lost"',
   },
   {
     // After a restore, the keys with the handle's token are released on the nodes that have not swapped it.
