@@ -216,7 +216,9 @@ it("a CounterElection warns only of the first of several short failures", async 
   const node = nodes[0] as MemoryNode;
   const election = new CounterElection(node, "jobs", { termMs: 2_000, retryPeriodMs: 100 });
   const shutdown = new AbortController();
-  const running = election.run(() => {}, { signal: shutdown.signal });
+  const running = election.run(({ signal }) => signal.throwIfAborted(), {
+    signal: shutdown.signal,
+  });
   for (let failover = 0; failover < 3; failover++) {
     node.kill();
     await vi.advanceTimersByTimeAsync(300);
