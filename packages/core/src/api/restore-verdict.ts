@@ -1,6 +1,5 @@
 import { findHolder, isComplete, majorityAnswer, quorumSize, type Tally } from "../base/tally.ts";
-import { readDenial, type Vote } from "../base/vote.ts";
-import { nameKeyOnNode } from "../nodes/node-group.ts";
+import type { Vote } from "../base/vote.ts";
 
 /**
  * What the nodes say about a handle.
@@ -15,21 +14,19 @@ export type RestoreVerdict = "won" | "lost" | "contested" | "unknown";
 /**
  * Undefined while the missing votes can change the verdict.
  *
- * @param releasing - The keys that this Redlock's failed calls may have left behind.
+ * @param mayGiveBack - Whether the token in a denial may belong to a call that has failed.
  */
 export function decideRestore(
   tally: Tally,
   votes: readonly Vote[],
-  releasing: ReadonlySet<string>,
+  mayGiveBack: (denial: Vote) => boolean,
 ): RestoreVerdict | undefined {
   const majority = majorityAnswer(tally);
   if (majority !== "no") return majority === "yes" ? "won" : majority;
   const quorum = quorumSize(tally.nodes);
   const denials = votes.filter((vote) => vote.outcome === "denied");
   const withoutKeys = denials.filter(({ free }) => free).length;
-  const ofOthers = denials.filter(
-    (vote) => !releasing.has(nameKeyOnNode(vote.node, readDenial(vote).id)),
-  );
+  const ofOthers = denials.filter((denial) => !mayGiveBack(denial));
   if (withoutKeys > tally.nodes - quorum || findHolder(ofOthers).nodes >= quorum) return "lost";
   return isComplete(tally) && "contested";
 }

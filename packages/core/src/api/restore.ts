@@ -4,10 +4,11 @@ import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { isComplete, quorumSize } from "../base/tally.ts";
 import { checkLength, checkOption, normalizeResources } from "../base/validate.ts";
 import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
-import { keyValue, type Vote } from "../base/vote.ts";
+import { keyValue, readDenial, type Vote } from "../base/vote.ts";
 import type { LeaseHandle } from "../lease/lease.ts";
 import { LeaseState } from "../lease/lease-state.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
+import { nameKeyOnNode } from "../nodes/node-group.ts";
 import { Turn } from "../queue/turn.ts";
 import { Claim } from "../quorum/claim.ts";
 import type { WrapCommand } from "../quorum/primitive.ts";
@@ -105,8 +106,12 @@ function waitForVerdict(
   wait: CancellableWait,
 ): Promise<RestoreVerdict> {
   const limitMs = roundTimeoutMs(nodeGroup.nodes, settings);
+  // After a stall, the nodes also run the commands of other processes' calls that have timed out.
+  const mayGiveBack = (denial: Vote): boolean =>
+    wait.waitedMs() > limitMs ||
+    nodeGroup.releasing.has(nameKeyOnNode(denial.node, readDenial(denial).id));
   return wait.untilDecided(round, (tally) => {
-    const verdict = decideRestore(tally, round.votes, nodeGroup.releasing);
+    const verdict = decideRestore(tally, round.votes, mayGiveBack);
     // If the first nodes keep the keys only briefly, the others may keep them longer.
     const isBrief = quorumRemainingMs(round.votes, tally.nodes) < limitMs;
     return verdict === "won" && isBrief && !isComplete(tally) ? undefined : verdict;

@@ -146,6 +146,22 @@ it("another process gets the lease if it retries in the same stall", async () =>
   expect(await world.run(readOutcome(world.redlock().restore(handle)))).toBe("holds");
 });
 
+it.each([1, 3])(
+  "on %i servers, a receiver is not told of a loss to one that has timed out",
+  async (count) => {
+    const world = new Deployment(count);
+    const handle = await handOver(world);
+    for (const server of world.servers) {
+      server.hang();
+      world.clock.after(2_500, () => server.resume());
+    }
+    const calls = [0, 1_000].map((ms) =>
+      world.sleep(ms).then(() => readOutcome(world.redlock().restore(handle))),
+    );
+    expect(await world.run(Promise.all(calls))).toEqual([UNREACHABLE, UNREACHABLE]);
+  },
+);
+
 it("a restore whose answer takes as long as the keys have left may be repeated", async () => {
   const world = new Deployment(1);
   const handle = await handOver(world);
