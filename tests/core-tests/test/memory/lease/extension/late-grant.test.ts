@@ -35,6 +35,19 @@ it.each(KINDS.flatMap((kind) => [2_000, 3_000, 4_000, 4_800].map((ms) => [kind, 
   },
 );
 
+it.each([600, 900, 1_200, 1_900])(
+  "without other traffic, a lease that is granted after a round trip of %i ms is kept",
+  async (roundTripMs) => {
+    const world = new Deployment(1, 0);
+    await world.run(world.redlock().using("earlier", () => {}));
+    const redlock = world.redlock({ waitMs: 0 }, (node) => ({
+      ...node,
+      send: (command, options) => world.sleep(roundTripMs).then(() => node.send(command, options)),
+    }));
+    await expect(world.run(redlock.using("a", () => world.sleep(40_000)))).resolves.toBeUndefined();
+  },
+);
+
 it("a lease that is restored after a round trip of 4 seconds is kept", async () => {
   const { world, redlock } = await slowDown(4_000);
   const sender = world.redlock();
