@@ -53,6 +53,7 @@ export class LockConnection {
   #usedMs = 0;
   #search: Promise<void> | undefined;
   #cancelClose = (): void => {};
+  #cancelSilenceCheck = (): void => {};
 
   constructor(client: UserClient, clock: Clock, { onAdoption, ...listeners }: Listeners) {
     this.#client = client;
@@ -157,6 +158,14 @@ export class LockConnection {
     return "dispatch";
   }
 
+  /** Replaces the connection if it stays silent from now on, even if no further command comes. */
+  checkSilenceLater(): void {
+    this.#cancelSilenceCheck();
+    this.#cancelSilenceCheck = startBackgroundTimer(this.#clock, SILENCE_MS + GRACE_MS, () => {
+      if (this.#isSilent(this.#clock.monotonicMs())) this.#connectIfDue();
+    });
+  }
+
   /** Keeps a command until there is a connection for it, or the attempt to connect has failed. */
   enqueue(command: WaitingCommand): void {
     this.#waiting.add(command);
@@ -191,6 +200,7 @@ export class LockConnection {
   }
 
   #closeAll(cause: unknown): void {
+    this.#cancelSilenceCheck();
     this.#candidates.close();
     for (const connection of [this.#current, ...this.#replaced]) connection?.close(cause);
     this.#waiting.dispatchAll();

@@ -36,6 +36,13 @@ export interface SendOptions {
    * @internal
    */
   readonly secret?: string | undefined;
+  /**
+   * True for an extension that waits out a stall. No further command may come in time to reveal a dead connection, so
+   * adapters with their own connection check it by themselves.
+   *
+   * @internal
+   */
+  readonly checksSilence?: boolean | undefined;
 }
 
 /** When a node abstains from a new lock. The adapter passes that on as the options of `lua/include/server-check.lua`. */

@@ -6,7 +6,7 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 import { requestVote } from "../nodes/run-script.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
 import { KeyStates } from "../quorum/key-states.ts";
-import type { Overtime } from "../quorum/overtime.ts";
+import { type Overtime, REPEATED } from "../quorum/overtime.ts";
 import { explainAbstention, withRestartGuard } from "../quorum/restart-guard.ts";
 import type { Round } from "../quorum/round.ts";
 import { sendBesideSuspects } from "../quorum/suspects.ts";
@@ -35,6 +35,7 @@ export function replaceTokens(
 
   const send: SendToNode = (node, index, onVote, options) => {
     options.acquisition = acquisition;
+    options.checksSilence = overtime !== REPEATED;
     requestVote(node, command, options, (vote) => {
       servers.noteVote(index, vote);
       if (vote.outcome === "failed") explainAbstention(node, vote, settings).then(onVote);

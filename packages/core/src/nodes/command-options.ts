@@ -6,6 +6,7 @@ export class CommandOptions implements SendOptions {
   readonly key: string;
   acquisition: Acquisition | undefined;
   serverCheck: ServerCheck | undefined;
+  checksSilence: boolean | undefined;
   /** Called when a command is sent again, because the node did not know its script. */
   onResend: (() => void) | undefined;
   #keepsSerials = false;

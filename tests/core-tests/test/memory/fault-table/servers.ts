@@ -63,6 +63,11 @@ export class Server {
     for (const socket of this.sockets) socket.drop();
   }
 
+  /** The open connections die without a sign, and new ones work. */
+  silenceConnections(): void {
+    for (const socket of this.sockets) socket.isDead = true;
+  }
+
   restart({ downMs, keepsData }: { downMs: number; keepsData: boolean }): void {
     this.memory.kill();
     this.dropConnections();
@@ -92,6 +97,7 @@ export class Server {
 const createLossError = () => markConnectionLost(new Error("Connection is closed."));
 
 class Socket implements Connection {
+  isDead = false;
   readonly #server: Server;
   readonly #events: ConnectionEvents;
   readonly #unanswered = new Set<(error: Error) => void>();
@@ -148,7 +154,7 @@ class Socket implements Connection {
     const { clock, latencyMs } = this.#server;
     this.#arrivalsMs[message] = Math.max(clock.now + latencyMs, this.#arrivalsMs[message]);
     clock.after(this.#arrivalsMs[message] - clock.now, () => {
-      if (this.#state !== "closed") onArrival();
+      if (this.#state !== "closed" && !this.isDead) onArrival();
     });
   }
 }
