@@ -11,7 +11,7 @@ import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Engine } from "./engine.ts";
 import { type FailedAttempt, findOutageReason, isConclusive, isOutage } from "./failed-attempt.ts";
 import type { OutageWatch } from "./outage-times.ts";
-import { createRefusal, throwIfUnsupported } from "./refusal.ts";
+import { createRefusal, createStallRefusal, throwIfUnsupported } from "./refusal.ts";
 import { explainTimeout, isHeldRefusal } from "./timeout.ts";
 import type { LookupPolicy } from "./wait-policy.ts";
 import { mayGrant } from "./young-servers.ts";
@@ -77,7 +77,11 @@ export abstract class Call {
 
   /** How long the next round may go on after its timeouts. */
   chooseOvertime(): Overtime {
-    return { callStartMs: this.wait.countedSinceMs(), isRepeated: () => this.#repeatsAfterTimeout };
+    return {
+      callStartMs: this.wait.countedSinceMs(),
+      isRepeated: () => this.#repeatsAfterTimeout,
+      onStall: () => this.#noteStall(),
+    };
   }
 
   /** Adds the line of waiters to the commands that set the keys. Only a `LineCall` respects the line. */
@@ -175,6 +179,12 @@ export abstract class Call {
   get #canTimeOut(): boolean {
     const { policy, settings } = this;
     return !policy.isTry && !policy.isInnerCall && settings.waitMs > 0;
+  }
+
+  /** Keeps the calls that give up in the queue meanwhile from blaming a holder. */
+  #noteStall(): void {
+    const { length } = this.engine.nodeGroup.nodes;
+    this.turn.noteOutage(createStallRefusal.bind(undefined, length), 0);
   }
 
   /** An outage counts from the start of an attempt that has found it, until another attempt has a result. */

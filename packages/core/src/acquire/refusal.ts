@@ -54,6 +54,12 @@ export function createRefusal(
   return new ResourceHeldError(resources, votes, { ...named, isLostLease, weight, resource });
 }
 
+/** The error of a call whose time has ended in the queue, behind an attempt that waits in a stall. */
+export function createStallRefusal(nodes: number, resources: readonly string[]): RedlockError {
+  const cause = new Error("too few nodes have answered an earlier call of this process in time");
+  return new QuorumUnreachableError(resources, [], nodes, { cause, reason: "outage" });
+}
+
 /** Throws if the nodes can never grant what was asked for, so that waiting would not help. */
 export function throwIfUnsupported(
   primitive: Primitive,

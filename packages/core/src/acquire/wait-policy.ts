@@ -19,6 +19,8 @@ export interface WaitPolicy {
   readonly hidesRefusal?: (code: RedlockEvents["refused"]["code"]) => boolean;
   /** Whether the end of its wait is not the end of the user's `waitMs`, so that its error says nothing about that. */
   readonly isInnerCall?: boolean;
+  /** For the last attempt of `once`: when that call began, by the monotonic clock. */
+  readonly callStartMs?: number;
   /** Adds what only the kind of lock knows to the error of a call that has found its lock taken. */
   readonly amendRefusal?: (error: ResourceHeldError) => ResourceHeldError;
   /** The call with `outageWaitMs` to which this try belongs. The events describe that call. */

@@ -107,7 +107,13 @@ function acquire(
 ): Promise<LeaseState | undefined> {
   const needsNoLock = (): boolean => getResult(call) !== undefined;
   const isHit = (): boolean => needsNoLock() || expectsResult(call);
-  return call.lock.acquireOrFindResult(settings, { isTry, isInnerCall: true, needsNoLock, isHit });
+  return call.lock.acquireOrFindResult(settings, {
+    isTry,
+    isInnerCall: true,
+    callStartMs: call.lock.records.askedMs,
+    needsNoLock,
+    isHit,
+  });
 }
 
 /** Whether the call did not get the lock in its time. The reason of an abort can be such an error, too. */

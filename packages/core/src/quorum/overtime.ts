@@ -11,6 +11,8 @@ export interface Overtime {
   readonly isRepeated?: () => boolean;
   /** Limits the waits in a stall and behind a backlog, in milliseconds from the round's start. */
   readonly limitMs?: number;
+  /** Called while the round waits in a stall, from the timeouts of its nodes on. */
+  readonly onStall?: () => void;
 }
 
 /** For a round that is always repeated, or whose answers no caller needs. */

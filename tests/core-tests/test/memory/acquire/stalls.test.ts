@@ -160,6 +160,35 @@ it.each([1, 3])(
   },
 );
 
+it.each([700, 1_000, 1_900])(
+  "a call that waits %i ms behind one in a stall does not blame a holder",
+  async (waitMs) => {
+    const world = new Deployment(1);
+    const redlock = world.redlock({ waitMs });
+    stall(world, 60_000);
+    const calls = [1, 2].map(() => redlock.using("a", () => {}).catch((error) => error.reason));
+    expect(await world.run(Promise.all(calls))).toEqual(["outage", "outage"]);
+  },
+);
+
+it("after a stall, a call behind a holder of its own process blames that holder", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock({ waitMs: 700 });
+  stall(world, 1_500);
+  await world.run(redlock.acquire("a"));
+  await expect(world.run(redlock.acquire("a"))).rejects.toMatchObject({ code: "RESOURCE_HELD" });
+});
+
+it("concurrent calls of once with waitMs: 0 all get a stored result after a stall", async () => {
+  const world = new Deployment(1);
+  const redlock = world.redlock({ waitMs: 0 });
+  const ask = () => once(redlock, "a", { keepMs: 60_000 }, () => 1);
+  await world.run(ask());
+  stall(world, 1_500);
+  const calls = [0, 0, 800].map((ms) => world.sleep(ms).then(ask));
+  expect(await world.run(Promise.all(calls))).toEqual(Array(3).fill({ value: 1, ran: false }));
+});
+
 it("a call whose waitMs ends while its connection opens outlasts a stall", async () => {
   const world = new Deployment(1);
   const redlock = world.redlock({}, (node) => ({
