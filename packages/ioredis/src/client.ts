@@ -106,6 +106,11 @@ export interface Driver extends IoredisClient {
   duplicate(startupNodes: readonly Endpoint[], options: object): Driver;
   /** Only a Cluster has it. */
   nodes(role: "master" | "all"): readonly Driver[];
+  /**
+   * Of a Cluster. Public in the driver's types but not in its manual, so only slot-refresh.ts calls it. Without it
+   * iovalkey does not find the successor of a dead master.
+   */
+  refreshSlotsCache?(): void;
   disconnect(): void;
   subscribe(channel: string): Promise<unknown>;
   unsubscribe(channel: string): Promise<unknown>;

@@ -3,6 +3,7 @@ import type { Command } from "@redlatch/core";
 import { markConnectionLost } from "@redlatch/core/internal";
 import { call } from "./call.ts";
 import type { Driver } from "./client.ts";
+import { createSlotRefresh } from "./slot-refresh.ts";
 import { passKeepAliveToSubscriber } from "./sockets/keep-alive.ts";
 import { unrefSubscriber } from "./sockets/unref.ts";
 
@@ -24,8 +25,9 @@ export function routeCluster(
     // After a MOVED, ioredis 5 lists the address that the server has named, until it has refreshed its slots.
     return find(address) ?? find(address && applyNatMap(cluster, address));
   };
+  const withSlotRefresh = createSlotRefresh(cluster);
   return {
-    send: (command) => send(cluster, command),
+    send: (command) => withSlotRefresh(() => send(cluster, command)),
     // ioredis does not document `slots`. Without it, the Cluster routes all commands.
     ...(Array.isArray(cluster.slots) && { findMaster, findAddress }),
     async subscribe(channel) {

@@ -110,6 +110,8 @@ export class FakeCluster extends FakeClient {
   readonly subscriberClient = new FakeClient();
   readonly subscriber = { getInstance: () => this.subscriberClient };
 
+  readonly refreshSlotsCache = vi.fn();
+
   nodes(role: string): FakeClient[] {
     return role === "master" ? this.masters : [...this.masters, ...this.replicas];
   }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { ioredisNode } from "@redlatch/ioredis";
 import { type RealServer, startCluster } from "@redlatch/test-servers";
 import { describe, it, type TestContext } from "vitest";
+import { iovalkey } from "../../../../../packages/ioredis/test/iovalkey.ts";
 import { majors } from "../../../../../packages/ioredis/test/majors.ts";
 import { countCalls, cutReplicas } from "../../adapters/masters.ts";
 import { startMasters, startWithReplica } from "./clusters.ts";
@@ -11,7 +12,9 @@ import { lockOver, stopAfter, untilMaster, useLock } from "./setup.ts";
 // No extension is due during these tests. Of two masters, the first has the slots of the tags `b` and `c`, and the second
 // has that of `a`. Of three, each has one of them.
 
-describe.concurrent.each(majors)("a Cluster of $driver", ({ Cluster }) => {
+const drivers = [...majors, { driver: "iovalkey", ...iovalkey }];
+
+describe.concurrent.each(drivers)("a Cluster of $driver", ({ driver, Cluster }) => {
   function open(context: TestContext, servers: readonly RealServer[]) {
     const client = new Cluster([...servers], { slotsRefreshTimeout: 20_000 });
     context.onTestFinished(() => client.disconnect());
@@ -68,6 +71,8 @@ describe.concurrent.each(majors)("a Cluster of $driver", ({ Cluster }) => {
     const options = { ttlMs: LONG_TTL_MS, onLost: "return" } as const;
     await Promise.all(Array.from({ length: 200 }, (_, at) => redlock.acquire(`{b}${at}`, options)));
     const countProbes = async () => {
+      // iovalkey sends the probes to the lost master, so the other one sees only the refreshes that they cause.
+      if (driver === "iovalkey") return countCalls(other, "cluster\\|slots");
       const stats = String(await other.command("INFO", "commandstats"));
       const rejected = Number(/cmdstat_pttl:.*rejected_calls=(\d+)/.exec(stats)?.[1] ?? 0);
       return rejected + (await countCalls(other, "pttl"));
