@@ -1,19 +1,22 @@
 import { expect, it } from "vitest";
 import { SharedTimer } from "../src/runtime/shared-timer.ts";
 
-function setUp() {
+function setUp(options?: ConstructorParameters<typeof SharedTimer>[1]) {
   let nowMs = 0;
   let wallLeadMs = 0;
   const timers = new Set<{ atMs: number; callback: () => void }>();
-  const timer = new SharedTimer({
-    monotonicMs: () => nowMs,
-    wallMs: () => nowMs + wallLeadMs,
-    after(delayMs, callback) {
-      const entry = { atMs: nowMs + delayMs, callback };
-      timers.add(entry);
-      return () => void timers.delete(entry);
+  const timer = new SharedTimer(
+    {
+      monotonicMs: () => nowMs,
+      wallMs: () => nowMs + wallLeadMs,
+      after(delayMs, callback) {
+        const entry = { atMs: nowMs + delayMs, callback };
+        timers.add(entry);
+        return () => void timers.delete(entry);
+      },
     },
-  });
+    options,
+  );
   /** Runs one turn of the event loop. */
   const turn = (lateMs = 0) => {
     expect(timers.size).toBe(1);
@@ -50,6 +53,22 @@ it.each([
   turn(lateMs);
   expect(calls).toBe(expected);
 });
+
+it.each([
+  [0, 100],
+  [90, 109],
+  [100, 1_000],
+])(
+  "with runsAllAfterBlock, a turn that is %i ms late runs %i of 1,000 callbacks",
+  (lateMs, expected) => {
+    const { timer, turn } = setUp({ runsAllAfterBlock: true });
+    let calls = 0;
+    for (let count = 0; count < 1_000; count++) timer.after(5, () => calls++);
+    timer.after(500, () => calls++);
+    turn(lateMs);
+    expect(calls).toBe(expected);
+  },
+);
 
 it("a callback that is set during a turn waits for the next one", () => {
   const { timer, turn } = setUp();

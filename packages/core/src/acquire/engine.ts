@@ -27,7 +27,10 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
   readonly startDelays: StartDelays;
-  /** Wakes sleeping calls in batches when a pause ends. Thousands of concurrent attempts would block the process. */
+  /**
+   * Wakes sleeping calls in batches when a pause ends, also after a block. Thousands of concurrent attempts would block
+   * the process again.
+   */
   readonly pauseTimer: SharedTimer;
   /** Wakes all calls that are due in one tick, so that their commands share their writes. */
   readonly pollTimer: SharedTimer;
@@ -40,7 +43,7 @@ export interface Engine extends LeaseHost, TurnHost {
 }
 
 export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
-  const timer = new SharedTimer(nodeGroup.clock);
+  const timer = new SharedTimer(nodeGroup.clock, { runsAllAfterBlock: true });
   const leases = new LinkedList<LeaseState>();
   return isolateCalls({
     nodeGroup,
