@@ -2,8 +2,8 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
 import tsconfig from "../../tsconfig.base.json" with { type: "json" };
 
-const source = (folder: string): string =>
-  fileURLToPath(new URL(`../../packages/${folder}/index.ts`, import.meta.url));
+const source = (folder: string, file = "index.ts"): string =>
+  fileURLToPath(new URL(`../../packages/${folder}/${file}`, import.meta.url));
 
 export default defineConfig({
   // The build can be copied into any folder of any site.
@@ -15,6 +15,7 @@ export default defineConfig({
   // The sources, so that no package has to be built before.
   resolve: {
     alias: {
+      "@redlatch/core/internal": source("core/src", "internal.ts"),
       "@redlatch/core": source("core/src"),
       "@redlatch/testing/simulator": source("testing/src/simulator"),
       "@redlatch/testing": source("testing/src"),
