@@ -20,7 +20,7 @@ import { reentrant } from "@redlatch/reentrant";
 import * as expected from "./outcomes.ts";
 
 /** A process that has used its servers before. */
-export interface Process {
+interface Process {
   readonly redlock: Redlock;
   readonly node: RedisNode;
   /** Absent on real servers. */
