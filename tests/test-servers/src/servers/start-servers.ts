@@ -17,8 +17,8 @@ const spares = new SparePools<ServerPool>();
  * Starts `count` independent Redis servers. They are local processes, or containers with REDLATCH_SERVERS=containers.
  * All servers are ended with this process at the latest.
  *
- * Resolves when their start no longer delays new locks, which would change a test's commands and times by chance. To
- * get a server that has just started, restart one.
+ * Resolves when their start no longer delays new locks, which would change a test's commands and times by chance. In
+ * a test, they may have been started minutes ago. To get a server that has just started, restart one.
  *
  * @example
  * ```ts
@@ -33,11 +33,17 @@ export async function startServers(
   const launch = options.program ? launchLocalProcess : chooseLaunch();
   const start = (): Promise<ServerPool> => startAll(count, options, launch);
   // A container takes too long to start for a test that may never come.
-  const pool = await (launch === launchLocalProcess
+  const pool = await (launch === launchLocalProcess && allowsSpares(options)
     ? spares.take(JSON.stringify([count, options]), start)
     : start());
   await untilOldEnough(pool.servers);
   return pool;
+}
+
+/** Spares would load the machine during a benchmark, take a chosen address, or become further replicas. */
+function allowsSpares({ args = [] }: ServerOptions): boolean {
+  const namesAddress = args.some((arg) => /^--(.*port|unixsocket|replicaof)$/.test(arg));
+  return process.env["VITEST"] !== undefined && !namesAddress;
 }
 
 export const untilOldEnough = (servers: readonly RealServer[]): Promise<unknown> =>
