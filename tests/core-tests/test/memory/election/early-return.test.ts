@@ -13,7 +13,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 const TERMS_MS = 120_000;
 
 const WARNING =
-  "[redlatch] the leader's work has returned within a second, without reading leadership.signal. The term ends when the work returns, so a timer or consumer that it has started will soon run in every process: wait until leadership.signal aborts, and then stop the job. Printed once.";
+  '[redlatch] the work of the election "a" has returned within a second, without reading leadership.signal. The term ends when the work returns, so a timer or consumer that it has started will soon run in every process: wait until leadership.signal aborts, and then stop the job. Printed once.';
 
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
