@@ -4,11 +4,10 @@ import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { isComplete, quorumSize } from "../base/tally.ts";
 import { checkLength, checkOption, normalizeResources } from "../base/validate.ts";
 import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
-import { keyValue, readDenial, type Vote } from "../base/vote.ts";
+import { keyValue, type Vote } from "../base/vote.ts";
 import type { LeaseHandle } from "../lease/lease.ts";
 import { LeaseState } from "../lease/lease-state.ts";
 import { MutexPrimitive } from "../mutex/mutex.ts";
-import { nameKeyOnNode } from "../nodes/node-group.ts";
 import { Turn } from "../queue/turn.ts";
 import { Claim } from "../quorum/claim.ts";
 import type { WrapCommand } from "../quorum/primitive.ts";
@@ -16,6 +15,15 @@ import type { Round } from "../quorum/round.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import { decideRestore, type RestoreVerdict } from "./restore-verdict.ts";
+
+/** One call of `restore`. */
+interface RestoreCall {
+  readonly engine: Engine;
+  readonly settings: Settings;
+  readonly handle: LeaseHandle;
+  readonly mutex: MutexPrimitive;
+  readonly wait: CancellableWait;
+}
 
 /** Checks a handle, which has come from another process. */
 export function checkHandle(handle: LeaseHandle): void {
@@ -42,36 +50,53 @@ export async function restore(
   settings: Settings,
   handle: LeaseHandle,
 ): Promise<LeaseState> {
-  const resources = normalizeResources(handle.resources);
-  const { nodeGroup, activeWaits } = engine;
-  const { owner, fencingToken } = handle;
-  const { driftFactor, signal, fencing } = settings;
-  if (fencing && fencingToken === undefined) {
+  const mutex = new MutexPrimitive(normalizeResources(handle.resources), settings);
+  if (settings.fencing && handle.fencingToken === undefined) {
     throw new TypeError("the handle has no fencing token: restore it with { fencing: false }");
   }
-  const mutex = new MutexPrimitive(resources, settings);
+  const wait = new CancellableWait(engine.nodeGroup.clock, 0, settings.signal, engine.activeWaits);
+  const call = { engine, settings, handle, mutex, wait };
+  try {
+    // After a stall, our command can run between that of a call that has timed out and its undo. So another token shows
+    // a loss only in a second attempt.
+    const lease = await attemptRestore(call, { isLast: false });
+    return lease ?? ((await attemptRestore(call, { isLast: true })) as LeaseState);
+  } finally {
+    wait.end();
+  }
+}
+
+/** Resolves with undefined if another token has a majority, unless this is the last attempt. */
+async function attemptRestore(
+  { engine, settings, handle, mutex, wait }: RestoreCall,
+  { isLast }: { readonly isLast: boolean },
+): Promise<LeaseState | undefined> {
+  wait.throwIfStopped();
+  const { nodeGroup } = engine;
+  const { resources } = mutex;
+  const { owner, fencingToken } = handle;
+  const { driftFactor } = settings;
   const former = { value: keyValue(handle.token, owner), fence: undefined };
   const token = settings.random.token();
   const claim = new Claim(nodeGroup, settings, mutex, {
     value: keyValue(token, owner),
     fence: fencingToken,
   });
-  const wait = new CancellableWait(nodeGroup.clock, 0, signal, activeWaits);
-  let round: Round | undefined;
-  let verdict: RestoreVerdict | undefined;
+  const start = readClocks(nodeGroup.clock);
+  const undo = engine.restoreUndos.get(handle.token);
+  const previous = undo && { undo, isInterrupted: false };
+  const round = claim.restore((node) => mutex.restore(node, claim, former.value), previous);
+  let isLost = false;
   try {
+    const verdict = await waitForVerdict(claim, round, wait);
     wait.throwIfStopped();
-    const start = readClocks(nodeGroup.clock);
-    const undo = engine.restoreUndos.get(handle.token);
-    const previous = undo && { undo, isInterrupted: false };
-    round = claim.restore((node) => mutex.restore(node, claim, former.value), previous);
-    verdict = await waitForVerdict(claim, round, wait);
-    wait.throwIfStopped();
+    if (verdict === "taken" && !isLast) return undefined;
+    isLost = verdict === "taken" || verdict === "gone";
     const { votes, nodes } = round;
     const leftMs = quorumRemainingMs(votes, nodes);
     const deadline = deadlineAfter(start, leftMs, driftFactor);
     const hasExpired = verdict === "won" && remainingMs(deadline, start) <= 0;
-    if (verdict === "lost" || hasExpired) {
+    if (isLost || hasExpired) {
       const error = new LeaseLostError(resources, describeLoss(handle, verdict, start), votes);
       // This process has never had the lease.
       throw Object.assign(error, { workStarted: false });
@@ -89,14 +114,11 @@ export async function restore(
     nodeGroup.background.track(cleanUp, settings.waitUntil);
     nodeGroup.events.emit("acquired", { resources, attempts: 1, waitedMs: wait.waitedMs() });
     return leaseState;
-  } catch (error) {
+  } finally {
     // Unless the lease is lost, the keys get the handle's token back, so that any receiver can try again.
     const giveBack: WrapCommand = (node) => mutex.restore(node, former, claim.value);
-    const wrap = verdict === "lost" ? undefined : giveBack;
-    if (round) noteUndo(engine, handle, claim.undo(round, { wrap }));
-    throw error;
-  } finally {
-    wait.end();
+    const wrap = isLost ? undefined : giveBack;
+    if (claim.phase === "attempting") noteUndo(engine, handle, claim.undo(round, { wrap }));
   }
 }
 
@@ -106,12 +128,8 @@ function waitForVerdict(
   wait: CancellableWait,
 ): Promise<RestoreVerdict> {
   const limitMs = roundTimeoutMs(nodeGroup.nodes, settings);
-  // After a stall, the nodes also run the commands of other processes' calls that have timed out.
-  const mayGiveBack = (denial: Vote): boolean =>
-    wait.waitedMs() > limitMs ||
-    nodeGroup.releasing.has(nameKeyOnNode(denial.node, readDenial(denial).id));
   return wait.untilDecided(round, (tally) => {
-    const verdict = decideRestore(tally, round.votes, mayGiveBack);
+    const verdict = decideRestore(tally, round.votes, nodeGroup.releasing);
     // If the first nodes keep the keys only briefly, the others may keep them longer.
     const isBrief = quorumRemainingMs(round.votes, tally.nodes) < limitMs;
     return verdict === "won" && isBrief && !isComplete(tally) ? undefined : verdict;
@@ -143,8 +161,7 @@ function createRetryError(
 function describeLoss(handle: LeaseHandle, verdict: RestoreVerdict, start: Instant): string {
   const why = "lost: it is no longer held on a majority of the nodes";
   // Only the message depends on the other machine's clock.
-  const isEarly =
-    verdict === "lost" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
+  const isEarly = verdict !== "won" && start.wallMs < handle.heldSinceMs + (handle.lifetimeMs ?? 0);
   return isEarly
     ? withUsualCauses(`${why}. Either its handle was restored before, or its keys are gone`)
     : why;

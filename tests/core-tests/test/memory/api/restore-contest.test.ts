@@ -146,19 +146,32 @@ it("another process gets the lease if it retries in the same stall", async () =>
   expect(await world.run(readOutcome(world.redlock().restore(handle)))).toBe("holds");
 });
 
-it.each([1, 3])(
-  "on %i servers, a receiver is not told of a loss to one that has timed out",
-  async (count) => {
+it("a second receiver on a slow link learns that the lease is lost", async () => {
+  const world = new Deployment(1);
+  const handle = await handOver(world);
+  await world.run(world.redlock().restore(handle));
+  const second = createReceiver(world, [1_200]).restore(handle);
+  expect(await world.run(readOutcome(second))).toBe("LEASE_LOST");
+});
+
+it.each([
+  [1, 1_000],
+  [1, 1_950],
+  [3, 1_000],
+  [3, 1_950],
+])(
+  "on %i servers, a receiver that comes %i ms later gets the lease if the first one has timed out",
+  async (count, laterMs) => {
     const world = new Deployment(count);
     const handle = await handOver(world);
     for (const server of world.servers) {
       server.hang();
-      world.clock.after(2_500, () => server.resume());
+      world.clock.after(2_100, () => server.resume());
     }
-    const calls = [0, 1_000].map((ms) =>
+    const calls = [0, laterMs].map((ms) =>
       world.sleep(ms).then(() => readOutcome(world.redlock().restore(handle))),
     );
-    expect(await world.run(Promise.all(calls))).toEqual([UNREACHABLE, UNREACHABLE]);
+    expect(await world.run(Promise.all(calls))).toEqual([UNREACHABLE, "holds"]);
   },
 );
 

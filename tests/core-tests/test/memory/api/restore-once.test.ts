@@ -17,7 +17,8 @@ it.each([1, 3])("on %i nodes, only the first of two receivers gets the lock", as
   expect(await setup.failure(setup.redlock().restore(handle))).toMatchObject(LOST);
   expect(await setup.failure(redlock.restore(handle))).toMatchObject(LOST);
   await setup.clock.advance(60_000);
-  expect(setup.sent("restore")).toHaveLength(3 * count);
+  // Each loser attempts twice.
+  expect(setup.sent("restore")).toHaveLength(5 * count);
   expect(await setup.release(lease)).toBe("released");
 });
 

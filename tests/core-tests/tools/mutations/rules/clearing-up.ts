@@ -22,15 +22,15 @@ export const CLEARING_UP: readonly Mutation[] = [
     // A restore that fails leaves no keys with its new token.
     name: "the undo of a failed restore",
     violates: ["leftover"],
-    where: "restore",
-    anchor: "if ($round) $noteUndo(",
+    where: "attemptRestore",
+    anchor: 'if ($claim.phase === "attempting") $noteUndo(',
     replacement: "if (false) $noteUndo(",
   },
   {
     // The undo of a restore does not delete the keys, so that the handle can be restored again.
     name: "the swap back after a failed restore",
     violates: ["handle"],
-    where: "restore",
+    where: "attemptRestore",
     anchor: "$claim.undo($round, { wrap })",
     replacement: "$claim.undo($round)",
   },
@@ -40,7 +40,7 @@ export const CLEARING_UP: readonly Mutation[] = [
     violates: ["handle"],
     where: "decideRestore",
     anchor: '$isComplete($tally) && "contested"',
-    replacement: '"lost"',
+    replacement: '"gone"',
   },
   {
     // After a restore, the keys with the handle's token are released on the nodes that have not swapped it.

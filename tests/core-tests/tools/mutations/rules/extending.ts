@@ -88,7 +88,7 @@ export const EXTENDING: readonly Mutation[] = [
     // A restored lease lasts for the remaining time that the nodes report, not for its TTL.
     name: "the restorer's own deadline",
     violates: ["backing", "exclusion"],
-    where: "restore",
+    where: "attemptRestore",
     anchor: "$deadlineAfter($from, leftMs, driftFactor)",
     replacement: "$deadlineAfter($from, settings.ttlMs, driftFactor)",
   },
@@ -105,7 +105,7 @@ export const EXTENDING: readonly Mutation[] = [
     name: "a new token for a restored lease",
     conditions: { nodes: 1 },
     violates: ["exclusion"],
-    where: "restore",
+    where: "attemptRestore",
     anchor: "const token = settings.random.token();",
     replacement: "const { token } = handle;",
   },

@@ -87,7 +87,7 @@ export const FENCING: readonly Mutation[] = [
     // The handle contains the fencing token.
     name: "the fencing token on hand-over",
     violates: ["fencing"],
-    where: "restore",
+    where: "attemptRestore",
     anchor: "fence: fencingToken",
     replacement: "fence: undefined",
   },
