@@ -1,6 +1,6 @@
 /*
- * A round that Redlatch will repeat gets only the timeouts of its nodes, because it takes a further command to make an
- * adapter replace a dead connection. Any other round outlasts a stall if it needs the answers.
+ * A round that Redlatch will repeat gets only the timeouts of its nodes, so that it soon tries again if its connection
+ * is dead. Any other round outlasts a stall if it needs the answers.
  */
 
 /** Limits how long a round goes on after the timeouts of its nodes. */

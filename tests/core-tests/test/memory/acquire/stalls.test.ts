@@ -236,6 +236,16 @@ it("extensions that fail in a row wait for a stall only once", async () => {
   expect(durationsMs).toEqual([2_000, 500, 500]);
 });
 
+it("extend outlasts a stall long after an earlier extension has failed", async () => {
+  const world = new Deployment(1);
+  const lease = await world.run(world.redlock().acquire("a", { ttlMs: 60_000 }));
+  stall(world, 2_500);
+  await expect(world.run(lease.extend())).rejects.toMatchObject({ reason: "outage" });
+  await world.run(world.sleep(10_000));
+  stall(world, 1_900);
+  await expect(world.run(lease.extend())).resolves.toBeUndefined();
+});
+
 it("releaseByOwner outlasts a stall with a short outageWaitMs", async () => {
   const world = new Deployment(1);
   const redlock = world.redlock();
