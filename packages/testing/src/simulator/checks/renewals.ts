@@ -61,6 +61,14 @@ export class Renewals {
     if (belief && others.length === 0) this.renewed(belief);
   }
 
+  /** A call of `extend` has succeeded. */
+  extended(belief: Belief, calledMs: number): void {
+    // A later round may have overtaken that of the call. Its renewal has then used up the confirmations of both.
+    const isOvertaken = belief.renewedMs > calledMs && belief.confirmed.size < this.#quorum;
+    if (isOvertaken) this.#ownership.refresh(belief);
+    else this.renewed(belief);
+  }
+
   /**
    * Checks a renewed lease. A quorum has to have confirmed it. Enough of these nodes to keep others out have to have
    * held its keys since a quorum did, or were sent them again after the previous renewal.
