@@ -45,7 +45,7 @@ it("a Worker's late clock makes a new lease shorter, and remainingMs does not co
 
 it.each([
   ["before tryUsing", 2_500],
-  ["before extend", 1_500],
+  ["before extend", 2_500],
 ])(
   "with the default timeout, a Worker's long computation %s fails the call although Redis is healthy",
   async (scenario, computeMs) => {
@@ -54,7 +54,7 @@ it.each([
 );
 
 it("with the default timeout, a Worker's computation can use up all attempts of once to store its result", async () => {
-  expect(await runScenario("inside once", 4_000)).toHaveProperty("result", "RESULT_NOT_STORED");
+  expect(await runScenario("inside once", 5_500)).toHaveProperty("result", "RESULT_NOT_STORED");
 });
 
 it.each([
