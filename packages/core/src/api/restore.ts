@@ -108,7 +108,7 @@ async function attemptRestore(
     const heldSince = localHeldSince(handle, start, leftMs);
     const lock = { token, owner, claim, deadline, heldSince };
     const leaseState = new LeaseState(engine, new Turn(engine, mutex, settings), lock, validityMs);
-    leaseState.extender.postponeLimit(settings.ttlMs);
+    leaseState.extender.limit.postpone(settings.ttlMs);
     const formerKeys = new Claim(nodeGroup, settings, mutex, former);
     const cleanUp = releaseFormerKeys(formerKeys, round, Math.max(handle.ttlMs, leftMs));
     nodeGroup.background.track(cleanUp, settings.waitUntil);

@@ -6,7 +6,8 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 import type { HeldLock, LeaseStatus } from "../queue/held-lock.ts";
 import { setCallerStack } from "../runtime/caller-stack.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
-import { type ExtendedLease, Extender } from "./extender.ts";
+import type { ExtendedLease } from "./extended-lease.ts";
+import { Extender } from "./extender.ts";
 import { type Loss, LossNotice } from "./loss-notice.ts";
 
 /** Within this many turns of the event loop, answers that have arrived are read. */

@@ -8,7 +8,7 @@ import { putBack } from "../quorum/repair.ts";
 import type { Round } from "../quorum/round.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
-import { EXTEND_AT, RETRY_AT } from "./extender.ts";
+import { EXTEND_AT, RETRY_AT } from "./extension-plan.ts";
 
 /** The delay after a round that has not found the keys on a majority. */
 const FIRST_RETRY_MS = 250;

@@ -7,7 +7,8 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 import type { Clock } from "../runtime/clock.ts";
 import type { LinkedList } from "../runtime/linked-list.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
-import type { ExtendedLease, Extender } from "./extender.ts";
+import type { ExtendedLease } from "./extended-lease.ts";
+import type { Extender } from "./extender.ts";
 import { LostKeys, type LostLease } from "./lost-keys.ts";
 
 /** How soon a lease asks again if the new server has not answered. */

@@ -56,7 +56,7 @@ export const EXTENDING: readonly Mutation[] = [
     // The new deadline is counted from before the extension's first command.
     name: "an extension counted from its start",
     violates: ["backing", "exclusion"],
-    where: "Extender.#runRound",
+    where: "ExtensionRounds.#runRound",
     anchor: "renew($deadlineAfter($from,",
     replacement: "renew($deadlineAfter(this.#now(),",
   },
@@ -145,7 +145,7 @@ export const EXTENDING: readonly Mutation[] = [
     // A lease is lost when so many nodes have lost its keys that no quorum is possible.
     name: "loss when a quorum is impossible",
     violates: ["loss"],
-    where: "Extender.#runRound",
+    where: "ExtensionRounds.#runRound",
     anchor: 'if ($majority === "no")',
     replacement: "if (false)",
   },
@@ -153,7 +153,7 @@ export const EXTENDING: readonly Mutation[] = [
     // A lease has only one round of extension at a time.
     name: "one extension at a time",
     violates: ["renewal"],
-    where: "Extender.#runAfter",
+    where: "ExtensionRounds.#runAfter",
     anchor: "if ($waits) await $previous;",
     replacement: "",
   },

@@ -63,7 +63,7 @@ export const LOST_KEYS: readonly Mutation[] = [
     conditions: FREQUENT_RESTARTS,
     violates: ["lost keys"],
     where: "Extender.mayExtendAutomatically",
-    anchor: "this.#$isAutomatic &&",
+    anchor: "this.$isAutomatic &&",
     replacement: "",
   },
   {
@@ -72,7 +72,7 @@ export const LOST_KEYS: readonly Mutation[] = [
     conditions: FREQUENT_RESTARTS,
     violates: ["lost keys"],
     where: "Extender.mayExtendAutomatically",
-    anchor: "this.#$holdLimitMs(this.#$now()) > 0",
+    anchor: "!this.$limit.$isOver",
     replacement: "true",
   },
   {
