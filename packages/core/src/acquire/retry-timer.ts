@@ -1,6 +1,7 @@
 import { roundTimeoutMs } from "../base/settings.ts";
 import { untilPauseEndsMs } from "../nodes/server-check.ts";
 import type { Clock } from "../runtime/clock.ts";
+import { sharesTimer } from "../runtime/platform.ts";
 import { backoffMs, FAILURES_UNTIL_LONGEST, splitVoteDelayMs } from "../waiting/backoff.ts";
 import type { Call } from "./call.ts";
 import {
@@ -20,9 +21,6 @@ export interface LineAdvice {
 
 /** How soon a call of `once` looks for its result again during a pause. */
 const LOOK_AGAIN_MS = 1_000;
-
-/** Up to this many waiting calls have a timer each, which depends on no other call. */
-const OWN_TIMERS = 500;
 
 const NO_LINE: LineAdvice = { visitMs: undefined, hasTicket: false };
 const NO_CHANNELS: readonly string[] = [];
@@ -137,8 +135,7 @@ export class RetryTimer {
     const { engine, blockingPauseMs } = this.#call;
     const { clock, platform } = engine.nodeGroup;
     if (blockingPauseMs !== undefined) return engine.pauseTimer;
-    const sharesTimer = engine.activeWaits.size > OWN_TIMERS && !platform.isolatesCalls;
-    return sharesTimer ? engine.pollTimer : clock;
+    return sharesTimer(platform, engine.activeWaits.size) ? engine.pollTimer : clock;
   }
 
   /**

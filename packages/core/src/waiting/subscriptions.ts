@@ -5,10 +5,10 @@ import type { NodeGroup } from "../nodes/node-group.ts";
 /** How long a subscription outlives its last listener. Under contention the next one comes soon. */
 const LINGER_MS = 1_000;
 
-/** Up to this many subscriptions have a timer each. */
-const OWN_TIMERS = 500;
-
-/** Beyond that, those whose last listeners leave within this time end together, so that their commands share a write. */
+/**
+ * Beyond `maxOwnTimers`, subscriptions whose last listeners leave within this time end together, so that their commands
+ * share a write. That is also safe for an isolated call, because all these subscriptions are its own.
+ */
 const TOGETHER_MS = 20;
 
 /**
@@ -88,8 +88,10 @@ export class Subscriptions {
   }
 
   #endLater(subscription: Subscription): void {
-    const nowMs = this.#nodeGroup.clock.monotonicMs();
-    const latest = this.#subscriptions.size > OWN_TIMERS ? this.#latestEnding : undefined;
+    const { clock, platform } = this.#nodeGroup;
+    const nowMs = clock.monotonicMs();
+    const latest =
+      this.#subscriptions.size > platform.maxOwnTimers ? this.#latestEnding : undefined;
     const isRecent = latest && nowMs <= latest.sinceMs + TOGETHER_MS;
     const ending = isRecent ? latest : this.#startEnding(nowMs);
     ending.subscriptions.add(subscription);
