@@ -40,7 +40,7 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
       // A call can lose its turn again before it resumes.
       while (!turn.tryBegin(wait)) {
         call.noteWaiting();
-        await turn.waitToBegin(wait);
+        await turn.waitToBegin(wait, call.hasFoundOutage);
       }
       wait.throwIfStopped();
       if (policy.needsNoLock?.()) {

@@ -2,6 +2,7 @@ import { roundTimeoutMs, type Settings, stallTimeoutMs } from "../base/settings.
 import { decideVerdict } from "../base/tally.ts";
 import type { Place } from "../line/place.ts";
 import { findBlockingPauseMs } from "../nodes/server-check.ts";
+import type { CreateRefusal } from "../queue/queue-entry.ts";
 import type { Turn } from "../queue/turn.ts";
 import type { Overtime } from "../quorum/overtime.ts";
 import type { Primitive, WrapCommand } from "../quorum/primitive.ts";
@@ -38,6 +39,8 @@ export abstract class Call {
   failedAttempts = 0;
   /** Whether the next attempt waits for slow nodes until their timeout, if the others split the vote. */
   waitsForSlowNodes = false;
+  /** Whether its latest attempt found an outage. */
+  hasFoundOutage = false;
   #disconnects = 0;
   /** Undefined until the call has to wait, so that a free lock does not pay for it. */
   #outageWatch: OutageWatch | undefined;
@@ -108,7 +111,7 @@ export abstract class Call {
 
   /** Notes that the nodes have granted an attempt. */
   noteGrant(): void {
-    this.turn.noteAnswer();
+    this.#noteAnswer();
     this.engine.outageTimes.noteAnswer(this.primitive.resources);
   }
 
@@ -126,7 +129,7 @@ export abstract class Call {
     if (failure.hasLostTurn) return false;
     this.noteWaiting();
     this.#countOutage(failure);
-    if (!isOutage(failure)) turn.noteAnswer();
+    if (!isOutage(failure)) this.#noteAnswer();
     turn.noteLine?.(failure.votes);
     this.#noteSlowNodes(failure.abandoned);
     const isReconnecting = this.#noteLostConnections(failure);
@@ -135,7 +138,7 @@ export abstract class Call {
 
     throwIfUnsupported(primitive, settings, failure);
     const createError = createRefusal.bind(undefined, failure);
-    if (isOutage(failure)) turn.noteOutage(createError, this.#nextResultMs());
+    if (isOutage(failure)) this.#noteOutage(createError, this.#nextResultMs());
     const keepsTurn = turn.noteFailure(createError, isConclusive(failure));
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);
     // A call that has lost its turn waits in the local queue instead.
@@ -181,10 +184,22 @@ export abstract class Call {
     return !policy.isTry && !policy.isInnerCall && settings.waitMs > 0;
   }
 
+  /** Notes that the nodes have granted or denied an attempt. */
+  #noteAnswer(): void {
+    this.hasFoundOutage = false;
+    this.engine.outages.delete(this.primitive.resources);
+  }
+
+  /** Notes that an attempt has found an outage, which calls that give up in the queue then also report. */
+  #noteOutage(createError: CreateRefusal, nextResultMs: number): void {
+    this.hasFoundOutage = true;
+    this.engine.outages.add(this.primitive.resources, createError, nextResultMs);
+  }
+
   /** Keeps the calls that give up in the queue meanwhile from blaming a holder. */
   #noteStall(): void {
     const { length } = this.engine.nodeGroup.nodes;
-    this.turn.noteOutage(createStallRefusal.bind(undefined, length), 0);
+    this.#noteOutage(createStallRefusal.bind(undefined, length), 0);
   }
 
   /** An outage counts from the start of an attempt that has found it, until another attempt has a result. */

@@ -1,5 +1,6 @@
+import type { RedlockError } from "../base/errors.ts";
 import type { Clock } from "../runtime/clock.ts";
-import type { CreateRefusal } from "./queue-entry.ts";
+import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 
 /** An outage counts for at least this long after an attempt has found it. */
 const REMEMBERED_MS = 5_000;
@@ -40,8 +41,21 @@ export class Outages {
     this.#sweep();
   }
 
+  /** The error of a call that gives up behind another one, which may only be waiting for the nodes to come back. */
+  createRefusalBehind(predecessor: QueueEntry, entry: QueueEntry): RedlockError {
+    const { resources } = entry.primitive;
+    const isHolder = predecessor.lease !== undefined && predecessor.lease.status() !== "ended";
+    const isCauseLocal = isHolder || entry.isTooHeavy;
+    // If that call has a result, it shows why this one has waited. Otherwise any outage may explain its silence.
+    const decidingResources = predecessor.createRefusal
+      ? predecessor.primitive.resources
+      : resources;
+    const createRefusal = isCauseLocal ? undefined : this.#find(decidingResources);
+    return createRefusal?.(resources) ?? entry.createLocalRefusal(predecessor);
+  }
+
   /** The refusal of an outage that probably still affects one of these resources. */
-  find(resources: readonly string[]): CreateRefusal | undefined {
+  #find(resources: readonly string[]): CreateRefusal | undefined {
     const nowMs = this.#clock.monotonicMs();
     const isAffected = resources.some((resource) => nowMs < (this.#untilMs.get(resource) ?? 0));
     return isAffected ? this.#createRefusal : undefined;

@@ -1,4 +1,3 @@
-import type { RedlockError } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
 import { remainingMs } from "../base/validity.ts";
@@ -57,8 +56,6 @@ export class Turn {
   /** Undefined until the call has the lock, or continues the streak of the previous task. */
   #streak: Streak | undefined;
   #shared: SharedAttempts | undefined;
-  /** Whether the call's latest attempt has found an outage. */
-  #hasFoundOutage = false;
 
   constructor(
     host: TurnHost,
@@ -100,7 +97,7 @@ export class Turn {
     if (!this.isTry) return this.#begin(wait.leftMs() === 0) === undefined;
     this.queue.expireHolders(this.entry);
     const obstacle = findObstacle(this.queue.queues, this.entry);
-    if (obstacle) throw this.#createRefusalBehind(obstacle);
+    if (obstacle) throw this.#outages.createRefusalBehind(obstacle, this.entry);
     return true;
   }
 
@@ -109,15 +106,17 @@ export class Turn {
    *
    * While a call for several resources cannot have all of them, others pass it. From time to time it reserves its
    * resources, because otherwise it might wait forever.
+   *
+   * @param hasFoundOutage - Whether the call's latest attempt found an outage.
    */
-  async waitToBegin(wait: CancellableWait): Promise<void> {
+  async waitToBegin(wait: CancellableWait, hasFoundOutage: boolean): Promise<void> {
     const { queue, entry } = this;
     const { retryDelayMs } = this.settings;
     const hasSeveralResources = this.primitive.resources.length > 1;
     // After an attempt the event has been emitted already.
     if (!entry.createRefusal) this.#reportWaiting(wait.leftMs());
     // The call does not ask the nodes while it waits here, so it would not notice the end of the outage.
-    if (this.#hasFoundOutage) entry.forgetRefusal();
+    if (hasFoundOutage) entry.forgetRefusal();
     // Otherwise the line would keep a free lock for a call that waits here for another resource.
     if (hasSeveralResources) this.#place?.stepAside();
     // A listener of the event may have released the lock.
@@ -133,7 +132,7 @@ export class Turn {
       const isLast = wait.leftMs() === 0;
       if (isLast && !hasTurn && this.#shared) await this.#throwIfRefused(this.#shared, wait);
       predecessor = this.#begin(isLast);
-      if (predecessor && isLast) throw this.#createRefusalBehind(predecessor);
+      if (predecessor && isLast) throw this.#outages.createRefusalBehind(predecessor, entry);
       reserves = !reserves;
       if (hasSeveralResources) stepMs = reserves ? retryDelayMs : retryDelayMs * YIELDING_RATIO;
     }
@@ -182,22 +181,6 @@ export class Turn {
   noteFailure(createRefusal: CreateRefusal, isConclusive: boolean): boolean {
     this.#shared?.end(isConclusive ? createRefusal : undefined);
     return this.queue.fail(this.entry, createRefusal);
-  }
-
-  /**
-   * Notes that an attempt has found an outage, which calls that give up in the queue then report, too.
-   *
-   * @param nextResultMs - How long it can take until another attempt has a result.
-   */
-  noteOutage(createRefusal: CreateRefusal, nextResultMs: number): void {
-    this.#hasFoundOutage = true;
-    this.#outages.add(this.primitive.resources, createRefusal, nextResultMs);
-  }
-
-  /** Notes that the nodes have granted or denied an attempt. */
-  noteAnswer(): void {
-    this.#hasFoundOutage = false;
-    this.#outages.delete(this.primitive.resources);
   }
 
   /** Gives a ticket for the line to the calls that wait behind this one without a ticket. */
@@ -272,19 +255,6 @@ export class Turn {
     const predecessor = this.queue.begin(this.entry, isLast);
     if (!predecessor) this.#shared?.begin(isLast);
     return predecessor;
-  }
-
-  /** The error of a call that gives up behind another one, which may only be waiting for the nodes to come back. */
-  #createRefusalBehind(predecessor: QueueEntry): RedlockError {
-    const { resources } = this.primitive;
-    const isHolder = predecessor.lease !== undefined && predecessor.lease.status() !== "ended";
-    const isCauseLocal = isHolder || this.entry.isTooHeavy;
-    // If that call has a result, it shows why this one has waited. Otherwise any outage may explain its silence.
-    const decidingResources = predecessor.createRefusal
-      ? predecessor.primitive.resources
-      : resources;
-    const createRefusal = isCauseLocal ? undefined : this.#outages.find(decidingResources);
-    return createRefusal?.(resources) ?? this.entry.createLocalRefusal(predecessor);
   }
 
   /** Saves a call its last attempt if that of another call has the answer. Calls that time out together share one. */

@@ -65,7 +65,7 @@ export const WAITING: readonly Mutation[] = [
     name: "the in-process queue",
     violates: ["queue"],
     where: "runCall",
-    anchor: "await $turn.waitToBegin($wait);",
+    anchor: "await $turn.waitToBegin($wait, $call.$hasFoundOutage);",
     replacement: "break;",
   },
   {
