@@ -56,7 +56,7 @@ export async function runCall(call: Call): Promise<LeaseState | undefined> {
       turn.watchAttempt?.(attempting);
       const result = await attempting;
       if (result instanceof LeaseState) {
-        call.noteGrant();
+        call.noteAnswer();
         return reportLease(call, result, call.failedAttempts + 1);
       }
       if (result.startDelayMs !== undefined && !policy.needsNoLock?.()) {

@@ -2,6 +2,7 @@ import { roundTimeoutMs, type Settings, stallTimeoutMs } from "../base/settings.
 import { decideVerdict } from "../base/tally.ts";
 import type { Place } from "../line/place.ts";
 import { findBlockingPauseMs } from "../nodes/server-check.ts";
+import type { OutageWatch } from "../queue/outage-history.ts";
 import type { CreateRefusal } from "../queue/queue-entry.ts";
 import type { Turn } from "../queue/turn.ts";
 import type { Overtime } from "../quorum/overtime.ts";
@@ -11,7 +12,6 @@ import { longestBackoffMs } from "../waiting/backoff.ts";
 import { CancellableWait } from "../waiting/cancellable-wait.ts";
 import type { Engine } from "./engine.ts";
 import { type FailedAttempt, findOutageReason, isConclusive, isOutage } from "./failed-attempt.ts";
-import type { OutageWatch } from "./outage-times.ts";
 import { createRefusal, createStallRefusal, throwIfUnsupported } from "./refusal.ts";
 import { explainTimeout, isHeldRefusal } from "./timeout.ts";
 import type { LookupPolicy } from "./wait-policy.ts";
@@ -106,13 +106,13 @@ export abstract class Call {
   noteWaiting(): void {
     if (this.#outageWatch || !this.#canTimeOut) return;
     const { engine, primitive, wait } = this;
-    this.#outageWatch = engine.outageTimes.watch(primitive.resources, wait.startMs);
+    this.#outageWatch = engine.outages.watch(primitive.resources, wait.startMs);
   }
 
-  /** Notes that the nodes have granted an attempt. */
-  noteGrant(): void {
-    this.#noteAnswer();
-    this.engine.outageTimes.noteAnswer(this.primitive.resources);
+  /** Notes that the nodes have granted or denied an attempt. */
+  noteAnswer(): void {
+    this.hasFoundOutage = false;
+    this.engine.outages.noteAnswer(this.primitive.resources);
   }
 
   /** Waits for the servers that have just started. The attempt that they have held up does not count as failed. */
@@ -128,8 +128,8 @@ export abstract class Call {
     this.failedAttempts++;
     if (failure.hasLostTurn) return false;
     this.noteWaiting();
-    this.#countOutage(failure);
-    if (!isOutage(failure)) this.#noteAnswer();
+    if (isOutage(failure)) this.#countOutage(failure);
+    else this.noteAnswer();
     turn.noteLine?.(failure.votes);
     this.#noteSlowNodes(failure.abandoned);
     const isReconnecting = this.#noteLostConnections(failure);
@@ -184,16 +184,9 @@ export abstract class Call {
     return !policy.isTry && !policy.isInnerCall && settings.waitMs > 0;
   }
 
-  /** Notes that the nodes have granted or denied an attempt. */
-  #noteAnswer(): void {
-    this.hasFoundOutage = false;
-    this.engine.outages.delete(this.primitive.resources);
-  }
-
-  /** Notes that an attempt has found an outage, which calls that give up in the queue then also report. */
   #noteOutage(createError: CreateRefusal, nextResultMs: number): void {
     this.hasFoundOutage = true;
-    this.engine.outages.add(this.primitive.resources, createError, nextResultMs);
+    this.engine.outages.noteOutage(this.primitive.resources, createError, nextResultMs);
   }
 
   /** Keeps the calls that give up in the queue meanwhile from blaming a holder. */
@@ -207,13 +200,13 @@ export abstract class Call {
     const { engine, primitive } = this;
     const reason = findOutageReason(failure);
     if (!reason) {
-      engine.outageTimes.noteAnswer(primitive.resources);
+      engine.outages.stopCounting(primitive.resources);
       return;
     }
     const nowMs = engine.nodeGroup.clock.monotonicMs();
     // No attempt follows the last one of a call, so it says nothing about the time after it.
     const nextResultMs = this.policy.isTry || this.wait.leftMs() === 0 ? 0 : this.#nextResultMs();
-    engine.outageTimes.add(primitive.resources, {
+    engine.outages.count(primitive.resources, {
       reason,
       votes: failure.votes,
       sinceMs: nowMs - failure.durationMs,

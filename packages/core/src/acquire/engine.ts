@@ -17,12 +17,10 @@ import { WaitGroup } from "../runtime/wait-group.ts";
 import type { ActiveWaits } from "../waiting/cancellable-wait.ts";
 import { StartDelays } from "../waiting/start-delays.ts";
 import { Subscriptions } from "../waiting/subscriptions.ts";
-import { OutageTimes } from "./outage-times.ts";
 
 /** The state that all calls of one Redlock share. */
 export interface Engine extends LeaseHost, TurnHost {
   readonly lines: Lines;
-  readonly outageTimes: OutageTimes;
   readonly nodeList: NodeListCheck;
   readonly fencingTokens: FencingTokenSource;
   readonly activeWaits: ActiveWaits;
@@ -64,15 +62,11 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
 
 /** The state for calls that depend on no other call, like those of another process. */
 export const isolateCalls = (
-  shared: Omit<
-    Engine,
-    "queue" | "outages" | "outageTimes" | "lines" | "subscriptions" | "restoreUndos"
-  >,
+  shared: Omit<Engine, "queue" | "outages" | "lines" | "subscriptions" | "restoreUndos">,
 ): Engine => ({
   ...shared,
   queue: new LocalQueue(),
   outages: new Outages(shared.nodeGroup.clock),
-  outageTimes: new OutageTimes(shared.nodeGroup.clock),
   lines: new Lines(shared.nodeGroup),
   subscriptions: new Subscriptions(shared.nodeGroup),
   restoreUndos: new Map(),

@@ -1,9 +1,9 @@
 import { type Holder, quorumSize } from "../base/tally.ts";
 import { findUnreachableReason } from "../base/unreachable-reason.ts";
 import type { FailedVote, Vote } from "../base/vote.ts";
+import type { OutageReason } from "../queue/outage-history.ts";
 import type { PreviousAttempt } from "../quorum/previous-attempt.ts";
 import type { Round } from "../quorum/round.ts";
-import type { OutageReason } from "./outage-times.ts";
 
 /** Why an attempt has failed. */
 export interface FailedAttempt extends PreviousAttempt {

@@ -5,8 +5,8 @@ import {
   type ResourceHeldError,
 } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
+import type { OutageWatch } from "../queue/outage-history.ts";
 import type { Engine } from "./engine.ts";
-import type { OutageWatch } from "./outage-times.ts";
 
 /** Whether the call has found its lock taken. The reason of an abort can be such an error, too. */
 export const isHeldRefusal = (error: unknown, { signal }: Settings): error is ResourceHeldError =>

@@ -17,7 +17,7 @@ export async function findResult(call: OnceCall): Promise<string | LeaseState> {
   const { engine, lock, settings, shared } = call;
   const { records } = lock;
   // The wait consists of several inner calls, of which the last one may be a try.
-  const outageWatch = engine.outageTimes.watch(lock.resources, records.askedMs);
+  const outageWatch = engine.outages.watch(lock.resources, records.askedMs);
   // The others get the answer even if this call aborts before it comes. Its successors may have as little time left.
   records.onAgreed = (result) => shared.share(result);
   try {

@@ -1,5 +1,4 @@
 import type { Vote } from "../base/vote.ts";
-import type { Clock } from "../runtime/clock.ts";
 
 const REASONS = ["outage", "pause"] as const;
 
@@ -37,7 +36,7 @@ interface Span {
  * The outages of one resource. It keeps only totals and the latest span, and each call keeps the span in which it has
  * begun. So neither the number of calls nor the number of outages makes an attempt cost more.
  */
-class History {
+export class OutageHistory {
   watchers = 0;
   span: Span = {
     reason: undefined,
@@ -73,49 +72,21 @@ const limitTo = ({ sinceMs, untilMs }: Span, atMs: number): number =>
 const totalMs = (span: Span, reason: OutageReason, atMs: number): number =>
   span.earlierMs[reason] + (span.reason === reason ? limitTo(span, atMs) - span.sinceMs : 0);
 
-/**
- * Adds up the outages and pauses of each resource, as long as calls wait for it. Most of these calls never ask the nodes,
- * so they rely on the attempts of the others. Resources are kept apart, because an outage may affect only one shard.
- */
-export class OutageTimes {
-  readonly #clock: Clock;
-  readonly #histories = new Map<string, History>();
-
-  constructor(clock: Clock) {
-    this.#clock = clock;
-  }
-
-  /** Begins to count for a call that has waited since `startMs`. The call has to end the watch. */
-  watch(resources: readonly string[], startMs: number): OutageWatch {
-    return new OutageWatch(this.#histories, resources, startMs);
-  }
-
-  /** Notes that an attempt for these resources has found an outage or a pause. */
-  add(resources: readonly string[], outage: Outage): void {
-    for (const resource of resources) this.#histories.get(resource)?.add(outage);
-  }
-
-  /** Notes that an attempt for these resources has found neither. */
-  noteAnswer(resources: readonly string[]): void {
-    if (this.#histories.size === 0) return;
-    for (const resource of resources) {
-      const history = this.#histories.get(resource);
-      if (history?.span.reason) history.endSpan(this.#clock.monotonicMs());
-    }
-  }
-}
-
 /** The outages and pauses during the wait of one call. */
 export class OutageWatch {
-  readonly #histories: Map<string, History>;
+  readonly #histories: Map<string, OutageHistory>;
   readonly #startMs: number;
-  readonly #watched: readonly { resource: string; history: History; firstSpan: Span }[];
+  readonly #watched: readonly { resource: string; history: OutageHistory; firstSpan: Span }[];
 
-  constructor(histories: Map<string, History>, resources: readonly string[], startMs: number) {
+  constructor(
+    histories: Map<string, OutageHistory>,
+    resources: readonly string[],
+    startMs: number,
+  ) {
     this.#histories = histories;
     this.#startMs = startMs;
     this.#watched = resources.map((resource) => {
-      const history = histories.getOrInsertComputed(resource, () => new History());
+      const history = histories.getOrInsertComputed(resource, () => new OutageHistory());
       history.watchers++;
       return { resource, history, firstSpan: history.span };
     });
