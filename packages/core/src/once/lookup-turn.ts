@@ -3,7 +3,7 @@ import type { Engine } from "../acquire/engine.ts";
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
 import { LeaseState } from "../lease/lease-state.ts";
-import type { EndedLease } from "../queue/streak.ts";
+import type { EndedLease } from "../queue/succession.ts";
 import { Turn } from "../queue/turn.ts";
 import type { Primitive } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";

@@ -4,7 +4,7 @@ import { findPredecessor, mayPass, type Queues } from "./precedence.ts";
 import type { CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { ResourceQueue } from "./resource-queue.ts";
 import type { AttemptRecord } from "./shared-attempts.ts";
-import type { Succession } from "./streak.ts";
+import type { Succession } from "./succession.ts";
 
 /**
  * How many tickets a batch of calls skips after its first call. That leaves room for earlier calls in the holder's

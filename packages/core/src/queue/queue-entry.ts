@@ -2,7 +2,7 @@ import { type RedlockError, ResourceHeldError } from "../base/errors.ts";
 import type { Settings } from "../base/settings.ts";
 import { getWeight, type Primitive } from "../quorum/primitive.ts";
 import type { QueuedLease } from "./held-lock.ts";
-import type { Succession } from "./streak.ts";
+import type { Succession } from "./succession.ts";
 
 /** The calls of a queue that have come between two visits to the line on the nodes. */
 export interface Arrival {

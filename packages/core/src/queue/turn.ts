@@ -1,27 +1,28 @@
 import type { Settings } from "../base/settings.ts";
 import { majorityAnswer } from "../base/tally.ts";
-import { remainingMs } from "../base/validity.ts";
 import type { Vote } from "../base/vote.ts";
 import type { Place } from "../line/place.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { Primitive } from "../quorum/primitive.ts";
 import type { Round } from "../quorum/round.ts";
-import { readClocks } from "../runtime/clock.ts";
 import type { CancellableWait } from "../waiting/cancellable-wait.ts";
-import type { HeldLock, QueuedLease } from "./held-lock.ts";
+import type { QueuedLease } from "./held-lock.ts";
 import type { LocalQueue } from "./local-queue.ts";
 import type { Outages } from "./outages.ts";
 import { findNextTask, findObstacle } from "./precedence.ts";
 import { type CreateRefusal, QueueEntry } from "./queue-entry.ts";
 import { type AttemptRecord, SharedAttempts } from "./shared-attempts.ts";
+import { beginStreak, mayContinue, type Streak } from "./streak.ts";
 import {
-  beginStreak,
+  acceptSuccession,
   canReuseKeys,
-  continueStreak,
+  declineSuccession,
   type EndedLease,
-  mayContinue,
-  type Streak,
-} from "./streak.ts";
+  leadReaders,
+  passKeysOn,
+  passTurnOn,
+  type ReusedLock,
+} from "./succession.ts";
 
 /** A call for several resources lets others pass it for this multiple of the time for which it reserves them. */
 const YIELDING_RATIO = 10;
@@ -142,26 +143,16 @@ export class Turn {
    * Takes what earlier tasks of this process have left to the call: a ticket for the line, the right to pass the line,
    * or their keys. Returns the lock if the call can reuse those keys, and so needs no attempt.
    */
-  followPreviousTask(): { readonly lock: HeldLock; readonly leftMs: number } | undefined {
+  followPreviousTask(): ReusedLock | undefined {
     const succession = this.queue.takeSuccession(this.entry);
     this.#streak = succession?.streak;
     if (!succession) {
       this.#place?.adopt(this.entry.arrival?.ticket);
       return undefined;
     }
-    const { lock, place, reusesKeys } = succession;
-    if (!reusesKeys) {
-      this.#place?.goFirst(lock.token);
-      return undefined;
-    }
-    const leftMs = remainingMs(lock.deadline, readClocks(this.#nodeGroup.clock));
-    if (leftMs <= 0 || lock.claim.checks?.areKeysGone) {
-      lock.claim.release();
-      return undefined;
-    }
-    place?.passTo(this.primitive);
-    this.#place = place;
-    return { lock, leftMs };
+    const reused = acceptSuccession(succession, this.primitive, this.#place, this.#nodeGroup.clock);
+    if (reused) this.#place = succession.place;
+    return reused;
   }
 
   /** Called when an attempt begins, if a kind of turn has this method. */
@@ -206,14 +197,10 @@ export class Turn {
 
   /** Notes that the call has a lease. */
   hold(lease: QueuedLease): void {
-    const place = this.#place;
     this.#shared?.end();
     this.#streak ??= this.#beginStreak();
-    // The readers that have waited behind this one's ticket pass the line with it.
-    const leadsReaders = this.primitive.isReader && place?.hasWaited;
-    const succession = leadsReaders
-      ? { streak: this.#streak, lock: lease.lock, place, reusesKeys: false }
-      : undefined;
+    const { isReader } = this.primitive;
+    const succession = isReader ? leadReaders(this.#streak, lease.lock, this.#place) : undefined;
     this.queue.hold(this.entry, lease, succession);
   }
 
@@ -237,7 +224,7 @@ export class Turn {
     const successor = mayContinue(streak, now) ? nextTask : undefined;
     if (successor && canReuseKeys(lease, settings, successor.settings)) {
       const check = lock.claim.check();
-      this.#passKeysOn(lease, successor);
+      queue.leave(entry, successor, passKeysOn(streak, lease, this.#place));
       return check;
     }
     return this.#releaseKeys(lease, nextTask, successor);
@@ -246,7 +233,7 @@ export class Turn {
   /** Ends what ties the call to the others in its queue. The previous task may just have left it its keys. */
   protected detach(): void {
     const succession = this.queue.takeSuccession(this.entry);
-    if (succession?.reusesKeys) succession.lock.claim.release({ publishes: this.settings.wakeUp });
+    if (succession) declineSuccession(succession, this.settings);
     this.#shared?.end();
   }
 
@@ -270,16 +257,6 @@ export class Turn {
     return beginStreak(this.#nodeGroup.clock.monotonicMs(), waitingTasks, this.settings);
   }
 
-  /** Leaves the keys on the nodes, and gives them to the successor. */
-  #passKeysOn({ lock, deadline, now }: EndedLease, successor: QueueEntry): void {
-    this.queue.leave(this.entry, successor, {
-      streak: continueStreak(this.#streak as Streak),
-      lock: { ...lock, deadline, heldSince: now, grantedAt: now },
-      place: this.#place,
-      reusesKeys: true,
-    });
-  }
-
   /**
    * Releases the keys on the nodes, and leaves the queue.
    *
@@ -299,12 +276,8 @@ export class Turn {
       publishes: settings.wakeUp && (isFreeForOthers || primitive.wakesAll === true),
       wrap: isFreeForOthers ? this.#place?.release(streakMs, nextTask !== undefined) : undefined,
     });
-    const leave = (): void => {
-      const succession = successor
-        ? { streak: continueStreak(streak), lock, place: this.#place, reusesKeys: false }
-        : undefined;
-      queue.leave(entry, successor, succession);
-    };
+    const leave = (): void =>
+      queue.leave(entry, successor, successor && passTurnOn(streak, lock, this.#place));
     // The next task's command must not overtake the release. After a streak, it must not beat the commands of clients
     // that ignore the line either.
     const hasStreakEnded = nextTask !== undefined && successor === undefined;
