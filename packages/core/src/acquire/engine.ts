@@ -38,6 +38,8 @@ export interface Engine extends LeaseHost, TurnHost {
   readonly latestRuns: Map<string, string>;
   /** The undo of each `restore` that has just failed, by the token of its handle. */
   readonly restoreUndos: Map<string, Round>;
+  /** Only for `getFeatureState`. Undefined until it is needed, so that a plain lock in a Worker does not pay for it. */
+  featureStates: Map<string, object> | undefined;
 }
 
 export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
@@ -62,7 +64,10 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
 
 /** The state for calls that depend on no other call, like those of another process. */
 export const isolateCalls = (
-  shared: Omit<Engine, "queue" | "outages" | "lines" | "subscriptions" | "restoreUndos">,
+  shared: Omit<
+    Engine,
+    "queue" | "outages" | "lines" | "subscriptions" | "restoreUndos" | "featureStates"
+  >,
 ): Engine => ({
   ...shared,
   queue: new LocalQueue(),
@@ -70,6 +75,7 @@ export const isolateCalls = (
   lines: new Lines(shared.nodeGroup),
   subscriptions: new Subscriptions(shared.nodeGroup),
   restoreUndos: new Map(),
+  featureStates: undefined,
 });
 
 /** Ends all waits, tells the holders, and waits for them and for the commands in progress. */

@@ -1,4 +1,5 @@
 import type { Engine } from "../acquire/engine.ts";
+import { type FeatureState, getFeatureState } from "../api/feature-state.ts";
 import type { RedlockError } from "../base/errors.ts";
 import type { Records, ResultRecord } from "./records.ts";
 import { SlowCommandTimer } from "./slow-command-timer.ts";
@@ -27,13 +28,8 @@ interface Group {
   slowCommandTimer?: SlowCommandTimer;
 }
 
-/**
- * The engine keeps the groups by name, for all copies of the package. In a Worker each call has an engine of its own, so
- * it shares nothing.
- */
-interface GroupHost extends Engine {
-  onceGroups?: Map<string, Group>;
-}
+/** The groups by their names. */
+const GROUPS: FeatureState<Map<string, Group>> = { name: "once groups", create: () => new Map() };
 
 /**
  * What one call learns from the other calls of its group. They wait in the local queue, and only the first one asks the
@@ -52,9 +48,8 @@ export class SharedRounds {
   #accepted: Finding | undefined;
 
   /** Joins the group with this name, until `leave` is called. */
-  constructor(engine: GroupHost, name: string) {
-    engine.onceGroups ??= new Map();
-    this.#groups = engine.onceGroups;
+  constructor(engine: Engine, name: string) {
+    this.#groups = getFeatureState(engine, GROUPS);
     this.#name = name;
     this.#group = this.#groups.getOrInsertComputed(name, () => ({ running: 0, begun: 0 }));
     this.#group.slowCommandTimer ??= new SlowCommandTimer(engine);

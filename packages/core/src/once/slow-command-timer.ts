@@ -1,4 +1,5 @@
 import type { Engine } from "../acquire/engine.ts";
+import { type FeatureState, getFeatureState } from "../api/feature-state.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
 
 /** A command is slow when it has taken this many times as long as the last one that was in time. */
@@ -10,10 +11,11 @@ const FIRST_LIMIT_SHARE = 0.1;
 /** Timers are no finer than this, in milliseconds. */
 const LEAST_LIMIT_MS = 1;
 
-/** A key without a measurement uses the last one of any key, which the engine keeps. */
-interface TimerHost extends Engine {
-  slowCommandMs?: number;
-}
+/** A key without a measurement uses the last one of any key. */
+const LATEST_LIMIT: FeatureState<{ ms?: number }> = {
+  name: "slow command limit",
+  create: () => ({}),
+};
 
 /**
  * Times how long the calls of one key wait for the command of another one: two usual round trips. Each key learns that
@@ -23,7 +25,7 @@ interface TimerHost extends Engine {
  * that stalls gets a few more commands, and not one from each caller.
  */
 export class SlowCommandTimer {
-  readonly #engine: TimerHost;
+  readonly #engine: Engine;
   #limitMs: number | undefined;
 
   constructor(engine: Engine) {
@@ -45,8 +47,9 @@ export class SlowCommandTimer {
     const engine = this.#engine;
     const { clock, nodes, isOrdered } = engine.nodeGroup;
     if (isOrdered) return;
+    const latestLimit = getFeatureState(engine, LATEST_LIMIT);
     const limitMs =
-      this.#limitMs ?? engine.slowCommandMs ?? FIRST_LIMIT_SHARE * roundTimeoutMs(nodes, settings);
+      this.#limitMs ?? latestLimit.ms ?? FIRST_LIMIT_SHARE * roundTimeoutMs(nodes, settings);
     const sentMs = clock.monotonicMs();
     let isSlow = false;
     const cancel = clock.after(limitMs, () => {
@@ -58,7 +61,7 @@ export class SlowCommandTimer {
       cancel();
       if (isSlow || !isRoundTrip?.(outcome)) return;
       this.#limitMs = Math.max(LEAST_LIMIT_MS, SLOW_FACTOR * (clock.monotonicMs() - sentMs));
-      engine.slowCommandMs = this.#limitMs;
+      latestLimit.ms = this.#limitMs;
     }, cancel);
   }
 }
