@@ -62,10 +62,9 @@ export async function inspect(
       const serverCheck = reportPause(settings, (abstention) => {
         pauses[index] = failedVote(node.name, abstention);
       });
-      // If the node rejects the keys of the line, it gets this command alone.
       const read = { ...mutex.read(node, contents), serverCheck };
       const command = engine.lines.addVisit(node, read, { lines: lines ?? mutex.lines });
-      requestVote(node, { ...command, isRepeatable: true, serverCheck }, options, onVote);
+      requestVote(node, { ...command, isRepeatable: true }, options, onVote);
     },
   });
   await round.complete();

@@ -6,7 +6,6 @@ import { PROCESS_ID_WIDTH } from "../lua/scripts.generated.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { ScriptCommand } from "../nodes/script.ts";
 import { quote } from "../runtime/format-value.ts";
-import { shortLived } from "../runtime/short-lived.ts";
 import { parseLineVote, type Visit, visitOptions } from "./visit.ts";
 
 /** How many rejected or moving lines are remembered. Forgetting them costs a command each. */
@@ -54,7 +53,10 @@ export class Lines {
     warnings.print("line", `waiters are not served in order: ${node.name} refuses the key ${key}`);
   }
 
-  /** Adds the keys and options of a visit to a command. If the node rejects those keys, it goes without them. */
+  /**
+   * Adds the keys and options of a visit to a command. If the node rejects those keys, it goes without them, and only
+   * then does the command's own `fallback` apply.
+   */
   addVisit(node: RedisNode, command: ScriptCommand, visit: Visit): ScriptCommand {
     const { lines } = visit;
     const isRejected = this.#rejected.size > 0 && this.#rejected.has(node.name + lines);
@@ -67,9 +69,8 @@ export class Lines {
     const { parse } = command;
     const keys = [...command.keys];
     for (const line of lines) keys.push(lineKey(node, line));
-    return shortLived({
-      secret: command.secret,
-      script: command.script,
+    return {
+      ...command,
       keys,
       args: [...command.args, ...visitOptions(node, visit)],
       parse: parse ? (name, text, value) => parseLineVote(name, text, value, parse) : parseLineVote,
@@ -84,7 +85,7 @@ export class Lines {
         }
         return isMovingSlot(error) ? command : undefined;
       },
-    });
+    };
   }
 }
 
