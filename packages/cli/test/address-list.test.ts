@@ -16,6 +16,11 @@ it.each([
   expect(parse(text)).toEqual(parse("redis://a:1,redis://b:2"));
 });
 
+it.each(["\n", " ", ";"])("%j also separates addresses that have parameters", (separator) => {
+  const addresses = ["redis://a?family=0", "redis://b?family=0"];
+  expect(parse(addresses.join(separator))).toEqual(parse(addresses.join(",")));
+});
+
 it.each([
   [
     "rediss://user:p%40ss@b:6380/2",
@@ -40,7 +45,8 @@ it.each([
 
 it.each([
   ["redis://a,,redis://b", "--nodes: address 2 is empty"],
-  ["redis://a?family=0\nredis://b?family=0", "separate these addresses by commas"],
+  ["redis://a?password=x;s3cret", "address 2 must begin"],
+  ["redis://a?cluster=b:1 c:1", "address 2 would be another node"],
   ["redis://a?cluster=b:1,c:1", "address 2 would be another node"],
   ["redis+sentinel://a/main?sentinel=b:1 c:1", "repeat &sentinel="],
   ["redis+sentinel://a:1,b:1/main", "?sentinel="],

@@ -21,13 +21,7 @@ export const withoutComments = (text: string): string => text.replace(/(^|\s)#.*
 export function parseAddressList(text: string, source: string): readonly Address[] {
   const words = withoutComments(text)
     .split(",")
-    .flatMap((part) => {
-      const found = unquote(part).match(WORD) ?? [""];
-      if (found.length === 1 || !isOneUrl(part.trim())) return found;
-      throw new UsageError(
-        `${source}: separate these addresses by commas, on all machines: earlier versions read them as one`,
-      );
-    });
+    .flatMap((part) => unquote(part).match(WORD) ?? [""]);
   return words.map((word, index) => {
     try {
       if (endsWithSeed(words[index - 1] ?? "") && !word.includes("://"))
@@ -38,7 +32,3 @@ export function parseAddressList(text: string, source: string): readonly Address
     }
   });
 }
-
-/** Whether a URL parser takes the text for one server, as it does with all that follows a `?`. */
-const isOneUrl = (text: string): boolean =>
-  /^rediss?:\/\//i.test(text) && URL.canParse(text) && /^(\/\d*)?$/.test(new URL(text).pathname);
