@@ -8,6 +8,7 @@ export type { Script };
 export type ScriptKind =
   | "acquire"
   | "extend"
+  | "beat"
   | "release"
   | "check"
   | "look"
@@ -39,6 +40,7 @@ const byKind: Record<ScriptKind, Script[]> = {
     lua.BY_OWNER_EXTEND,
   ],
   extend: [EXTEND, lua.READER_EXTEND, lua.ONCE_EXTEND],
+  beat: [lua.MUTEX_EXTEND_MANY],
   release: [RELEASE, lua.PERMIT_RELEASE, lua.READER_RELEASE, lua.ONCE_STORE, lua.BY_OWNER_RELEASE],
   check: [lua.MUTEX_CHECK],
   look: [READ_HOLDER, lua.READER_READ, lua.READER_LIST],

@@ -1,5 +1,6 @@
 import { RedlockClosedError } from "../base/errors.ts";
 import { roundTimeoutMs, type Settings } from "../base/settings.ts";
+import { Heartbeats } from "../lease/heartbeats.ts";
 import type { LeaseHost, LeaseState } from "../lease/lease-state.ts";
 import { RestartWatch } from "../lease/restart-watch.ts";
 import { Lines } from "../line/lines.ts";
@@ -45,6 +46,7 @@ export interface Engine extends LeaseHost, TurnHost {
 export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
   const timer = new SharedTimer(nodeGroup.clock, { runsAllAfterBlock: true });
   const leases = new LinkedList<LeaseState>();
+  const leaseCount = new WaitGroup();
   return isolateCalls({
     nodeGroup,
     nodeList: new NodeListCheck(nodeGroup),
@@ -55,7 +57,8 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
     pauseTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
     pollTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true, batchSize: Infinity }),
     leases,
-    leaseCount: new WaitGroup(),
+    leaseCount,
+    heartbeats: new Heartbeats(nodeGroup, timer, leaseCount),
     restartWatch: RestartWatch.ifNeeded(nodeGroup, settings, leases, timer),
     runningWork: new WaitGroup(),
     latestRuns: new Map(),

@@ -122,10 +122,37 @@ export abstract class BaseLease implements ExtendedLease {
   schedule(): void {
     this.#cancelTimer?.();
     if (this.state !== "held") return;
-    const { extender } = this;
-    const dueMs = Math.min(this.untilDeadlineMs(), extender.dueMs(), extender.unreadMs());
     // A bound function takes half the memory of a closure.
-    this.#cancelTimer = this.startTimer(Math.max(0, dueMs), this.#check.bind(this));
+    this.#cancelTimer = this.startTimer(this.untilCheckMs(), this.check.bind(this));
+  }
+
+  /** How long until the next check is needed. */
+  untilCheckMs(): number {
+    const { extender } = this;
+    return Math.max(0, Math.min(this.untilDeadlineMs(), extender.dueMs(), extender.unreadMs()));
+  }
+
+  /** Cancels the next check, because somebody else looks after the lease until it calls `cancel`. */
+  replaceTimer(cancel: (() => void) | undefined): void {
+    this.#cancelTimer?.();
+    this.#cancelTimer = cancel;
+  }
+
+  /** Ends the lease at its deadline, or extends it if that is due. */
+  check(): void {
+    this.replaceTimer(undefined);
+    this.notice.catchUp();
+    const status = this.status();
+    const waitsForAnswers = status === "unsure" && this.#unreadTurns < READING_TURNS;
+    if (status !== "held" && !waitsForAnswers) {
+      this.expire();
+      return;
+    }
+    if (waitsForAnswers) this.#unreadTurns++;
+    this.extender.extendUnread();
+    if (status === "held") this.extender.extendIfDue();
+    // An extension that has begun has scheduled the next check.
+    if (!this.#cancelTimer) this.schedule();
   }
 
   /**
@@ -161,21 +188,5 @@ export abstract class BaseLease implements ExtendedLease {
     this.handleLostKeys(keys);
     this.notice.report(loss);
     this.afterLoss();
-  }
-
-  #check(): void {
-    this.#cancelTimer = undefined;
-    this.notice.catchUp();
-    const status = this.status();
-    const waitsForAnswers = status === "unsure" && this.#unreadTurns < READING_TURNS;
-    if (status !== "held" && !waitsForAnswers) {
-      this.expire();
-      return;
-    }
-    if (waitsForAnswers) this.#unreadTurns++;
-    this.extender.extendUnread();
-    if (status === "held") this.extender.extendIfDue();
-    // An extension that has begun has scheduled the next check.
-    if (!this.#cancelTimer) this.schedule();
   }
 }

@@ -11,6 +11,10 @@ export const RETRY_AT: number = 1 / 10;
 /** The time between extensions has this many slots. Those in one slot run at its start, and so share a wake-up. */
 const SLOTS = 32;
 
+/** The start of the slot of a time of the monotonic clock. */
+export const roundToSlot = (dueMs: number, intervalMs: number): number =>
+  dueMs - (dueMs % (intervalMs / SLOTS));
+
 /**
  * When a lease is next extended automatically.
  *
@@ -60,24 +64,24 @@ export class ExtensionPlan {
       laterBy(this.#lease.deadline, intervalMs - ttlMs),
       this.#now(),
     );
-    this.#planAt(roundDown(dueAt, intervalMs / SLOTS));
+    this.planAt(roundDown(dueAt, intervalMs / SLOTS));
   }
 
   /** Plans the next extension after one that has failed. */
   planRetry(ttlMs: number): void {
     // The extension that asked for a longer TTL may have failed.
     const shorterTtlMs = Math.min(ttlMs, this.#lease.settings.ttlMs);
-    this.#planAt(laterBy(this.#now(), shorterTtlMs * Math.min(RETRY_AT, this.#extendAt)));
+    this.planAt(laterBy(this.#now(), shorterTtlMs * Math.min(RETRY_AT, this.#extendAt)));
+  }
+
+  planAt(dueAt: Instant): void {
+    if (this.#phase === "off") return;
+    this.#phase = "planned";
+    this.#dueAt = dueAt;
   }
 
   turnOff(): void {
     this.#phase = "off";
-  }
-
-  #planAt(dueAt: Instant): void {
-    if (this.#phase === "off") return;
-    this.#phase = "planned";
-    this.#dueAt = dueAt;
   }
 
   get #extendAt(): number {

@@ -30,6 +30,16 @@ export interface Extension {
   readonly round?: Round;
 }
 
+/** A round with which a heartbeat extends many leases. */
+export interface Beat {
+  readonly round: Round;
+  readonly ttlMs: number;
+  /** By the monotonic clock. */
+  readonly sentMs: number;
+  /** Resolves when the round has renewed all leases that it will renew. */
+  readonly decided: Promise<void>;
+}
+
 /** Sends the extensions of one lease, one after the other. Their answers renew the lease or end it. */
 export class ExtensionRounds {
   readonly #lease: ExtendedLease;
@@ -85,6 +95,23 @@ export class ExtensionRounds {
   /** Extends the keys without waiting for the extension in flight. Those that are queued later wait for this one. */
   extendAtOnce(ttlMs: number): void {
     this.#runAfter(undefined, () => this.#runRound(ttlMs, ttlMs, REPEATED));
+  }
+
+  /** Counts a beat as the extension in flight, so that the lease waits for its answers as it would for its own. */
+  beginBeat({ round, ttlMs, sentMs, decided }: Beat): void {
+    const { keyStates } = this.#lease.lock.claim;
+    keyStates.noteTtl(ttlMs);
+    keyStates.beginExtension(round);
+    this.#running++;
+    this.#last = decided;
+    this.#sentMs = sentMs;
+    this.#undecided = round;
+  }
+
+  endBeat({ round, decided }: Beat): void {
+    this.#running--;
+    if (this.#last === decided) this.#last = undefined;
+    if (this.#undecided === round) this.#undecided = undefined;
   }
 
   /** How long until the answers to the round in flight are so late that this process must have been busy. */

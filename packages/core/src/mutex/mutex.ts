@@ -31,6 +31,10 @@ export class MutexPrimitive implements Primitive {
     this.#keys = this.channels = this.queues = this.lines = keys;
   }
 
+  get isPlain(): boolean {
+    return this.#keys.length === 1;
+  }
+
   acquire(node: RedisNode, contents: Contents, ms: number): ScriptCommand {
     return buildWithProposal(MUTEX_ACQUIRE, this.#keys, node, contents, ms);
   }

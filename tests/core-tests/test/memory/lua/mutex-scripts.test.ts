@@ -154,6 +154,20 @@ it("an extension changes nothing if a key is missing or has another holder, and 
   node.expectNoChange(() => expect(extend(BOTH, "mine", 3_000)).toBe("held 500 other"));
 });
 
+it("an extension of many locks extends each key that has its own value, and shortens none", () => {
+  node.set("short", "first", 1_000);
+  node.set("taken", "first", 500);
+  node.set("long", "fourth", 9_000);
+  const keys = ["short", "taken", "missing", "long"];
+  const values = ["first", "second", "third", "fourth"];
+  expect(node.run(scripts.MUTEX_EXTEND_MANY, keys, 3_000, ...values)).toBe("ynny");
+  expect(node.dump()).toEqual({
+    short: { value: "first", remainingMs: 3_000 },
+    taken: { value: "first", remainingMs: 500 },
+    long: { value: "fourth", remainingMs: 9_000 },
+  });
+});
+
 it.each([[["a"]], [BOTH]])(
   "a release of %j deletes the keys and publishes on each channel",
   (keys) => {

@@ -1,0 +1,57 @@
+import { isCluster, type NodeGroup } from "../nodes/node-group.ts";
+import { sharesTimer } from "../runtime/platform.ts";
+import type { SharedTimer } from "../runtime/shared-timer.ts";
+import type { WaitGroup } from "../runtime/wait-group.ts";
+import type { BaseLease } from "./base-lease.ts";
+import { Heartbeat, type HeartbeatHost } from "./heartbeat.ts";
+
+/** Finds a heartbeat for each plain lease of a Redlock that has many. */
+export class Heartbeats implements HeartbeatHost {
+  readonly nodeGroup: NodeGroup;
+  readonly timer: SharedTimer;
+  readonly #leaseCount: WaitGroup;
+  /** The heartbeats that have room, by their TTL. Only their timers and leases refer to the others. */
+  readonly #open = new Map<number, Set<Heartbeat>>();
+  #isSupported: boolean;
+
+  constructor(nodeGroup: NodeGroup, timer: SharedTimer, leaseCount: WaitGroup) {
+    this.nodeGroup = nodeGroup;
+    this.timer = timer;
+    this.#leaseCount = leaseCount;
+    this.#isSupported = !nodeGroup.nodes.some(isCluster);
+  }
+
+  get isOn(): boolean {
+    const { platform, background, nodes } = this.nodeGroup;
+    if (!sharesTimer(platform, this.#leaseCount.size)) return false;
+    return this.#isSupported && !background.isClosed && nodes.every(({ ordered }) => ordered);
+  }
+
+  /** Whether a heartbeat can extend this kind of lease now. */
+  accepts({ lock: { claim }, extender }: BaseLease): boolean {
+    const isPlain = claim.primitive.isPlain === true && claim.fence === undefined;
+    return this.isOn && isPlain && extender.isIdle;
+  }
+
+  /** Leaves the extensions of an accepted lease to a heartbeat. */
+  add(lease: BaseLease): void {
+    // A heartbeat that it is in already may end without it.
+    lease.replaceTimer(undefined);
+    const dueMs = this.nodeGroup.clock.monotonicMs() + lease.untilCheckMs();
+    const open = this.#open.get(lease.extender.ttlMs);
+    const heartbeat = open?.values().find((other) => other.suits(lease, dueMs));
+    (heartbeat ?? new Heartbeat(this, lease, dueMs)).add(lease);
+  }
+
+  /** Each lease extends itself again from its next beat on, for as long as the Redlock lives. */
+  turnOff(): void {
+    this.#isSupported = false;
+  }
+
+  noteRoom(heartbeat: Heartbeat): void {
+    const open = this.#open.getOrInsertComputed(heartbeat.ttlMs, () => new Set());
+    if (heartbeat.hasRoom) open.add(heartbeat);
+    else open.delete(heartbeat);
+    if (open.size === 0) this.#open.delete(heartbeat.ttlMs);
+  }
+}

@@ -1,0 +1,242 @@
+import { expect, it } from "vitest";
+import {
+  type Fault,
+  first,
+  late,
+  lost,
+  mute,
+  notSent,
+  only,
+  refused,
+  unread,
+} from "../../recording-node.ts";
+import { heard } from "../../test-setup.ts";
+import {
+  acquireMany,
+  block,
+  createBeatingRedlock,
+  createOrderedSetup,
+  expectBacked,
+  forgetCommands,
+  INTERVAL_MS,
+  onlyMget,
+  readKeys,
+  releaseAll,
+  startBeating,
+  untilBeat,
+} from "./setup.ts";
+
+const reject =
+  (error: Error): Fault =>
+  () =>
+    Promise.reject(error);
+
+it.each([
+  ["deleted", ["DEL", "lock:1"]],
+  ["taken by another client", ["SET", "lock:1", "other", "PX", "5000"]],
+] as const)(
+  "a lease whose key was %s is lost at the next beat, and no other",
+  async (_, command) => {
+    const { setup, redlock, leases } = await startBeating();
+    const extended = heard(redlock, "extended");
+    setup.node(0).memory.execute([...command]);
+    await untilBeat(setup);
+    await setup.clock.advance(0);
+    expect(leases.map(({ signal }) => signal.reason?.code)).toEqual([
+      undefined,
+      "LEASE_LOST",
+      undefined,
+    ]);
+    expect(extended.map(({ resources }) => resources)).toEqual([["0"], ["2"]]);
+    expect(setup.sent("extend").map(readKeys)).toEqual([["lock:1"]]);
+    await releaseAll(setup, leases);
+  },
+);
+
+it.each([0, 2])("node %i of three gets a deleted key back at the next beat", async (index) => {
+  const { setup, leases } = await startBeating(3);
+  setup.node(2).fault = late(setup.clock, 10);
+  setup.node(index).memory.execute(["DEL", "lock:1"]);
+  await untilBeat(setup);
+  await setup.clock.advance(100);
+  expect(setup.values("lock:1")).toEqual(Array(3).fill(leases[1].token));
+  await setup.clock.advance(2 * INTERVAL_MS);
+  forgetCommands(setup);
+  await setup.clock.advance(INTERVAL_MS);
+  expect(setup.sent("extend")).toEqual([]);
+  setup.node(2).fault = undefined;
+  await releaseAll(setup, leases);
+});
+
+it.each([
+  ["fails", refused],
+  ["is not sent", reject(notSent("cannot connect: NOPERM"))],
+  ["meets a loading server", reject(new Error("LOADING Redis is loading the dataset"))],
+  ["gets no answer", lost],
+  ["gets a meaningless answer", () => null],
+])(
+  "after a beat that %s, leases extend themselves within a timeout and join again",
+  async (_, fault) => {
+    const { setup, redlock, leases } = await startBeating();
+    heard(redlock, "nodeFailed");
+    setup.node(0).fault = only("beat", first(1, fault));
+    await untilBeat(setup);
+    expectBacked(setup, leases);
+    await setup.clock.advance(500);
+    expect(setup.sent("extend")).toHaveLength(3);
+    expect(leases[0].remainingMs()).toBeGreaterThan(9_000);
+    await setup.clock.advance(2 * INTERVAL_MS);
+    expect(setup.sent("extend")).toHaveLength(3);
+    expect(setup.sent("beat")).toHaveLength(3);
+    await releaseAll(setup, leases);
+  },
+);
+
+it("a silent node is reported at its timeout, and its leases are lost at their deadline", async () => {
+  const { setup, redlock, leases } = await startBeating();
+  const [failures, losses] = [heard(redlock, "nodeFailed"), heard(redlock, "lost")];
+  const deadlineMs = setup.clock.now + leases[0].remainingMs();
+  setup.node(0).fault = lost;
+  await untilBeat(setup);
+  await setup.clock.advance(500);
+  expect(failures).toHaveLength(1);
+  await setup.clock.advance(deadlineMs - 1 - setup.clock.now);
+  expect(losses).toEqual([]);
+  await setup.clock.advance(2);
+  expect(losses.map(({ error }) => error.cause)).toMatchObject(
+    Array(3).fill({ code: "QUORUM_UNREACHABLE" }),
+  );
+  setup.node(0).fault = undefined;
+  await setup.clock.advance(1_000);
+});
+
+it.each([
+  ["hangs", mute],
+  ["fails", refused],
+])("a beat renews its leases at once although one node of three %s", async (_, fault) => {
+  const { setup, redlock, leases } = await startBeating(3);
+  heard(redlock, "nodeFailed");
+  for (const node of setup.nodes) node.fault = only("extend", late(setup.clock, 100));
+  setup.node(0).fault = fault;
+  await untilBeat(setup);
+  expect(leases.map((lease) => lease.remainingMs())).toEqual([9_898, 9_898, 9_898]);
+  await setup.clock.advance(4 * INTERVAL_MS);
+  expect(setup.sent("beat")).toHaveLength(3);
+  expectBacked(setup, leases);
+  for (const node of setup.nodes) node.fault = undefined;
+  await releaseAll(setup, leases);
+});
+
+it("a beat that only one node of three answers renews no lease", async () => {
+  const { setup, redlock, leases } = await startBeating(3);
+  heard(redlock, "nodeFailed");
+  const extended = heard(redlock, "extended");
+  for (const index of [0, 1]) setup.node(index).fault = refused;
+  await untilBeat(setup);
+  expect(extended).toEqual([]);
+  for (const node of setup.nodes) node.fault = undefined;
+  await releaseAll(setup, leases);
+});
+
+it("with a large driftFactor, leases whose beat gets no answer are still told at their deadline", async () => {
+  const setup = createOrderedSetup();
+  const redlock = createBeatingRedlock(setup, { driftFactor: 0.6, nodeTimeoutMs: 5_000 });
+  heard(redlock, "nodeFailed");
+  const leases = await acquireMany(setup, redlock, 3);
+  const losses = heard(redlock, "lost");
+  setup.node(0).fault = only(["beat", "extend"], lost);
+  await setup.clock.advance(leases[0]!.remainingMs() + 1);
+  expect(losses).toHaveLength(3);
+});
+
+it.each([
+  ["an ACL forbids MGET", "NOPERM User app has no permissions to run the 'mget' command"],
+  ["the server lacks MGET", "ERR unknown command 'MGET'"],
+  ["the node is a Cluster", "CROSSSLOT Keys in request don't hash to the same slot"],
+])("if %s, leases extend themselves for good, and no node has failed", async (_, message) => {
+  const { setup, redlock, leases } = await startBeating();
+  const errors = heard(redlock, "error");
+  setup.node(0).fault = onlyMget(reject(new Error(message)));
+  await setup.clock.advance(10 * INTERVAL_MS);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([1, 30]);
+  expect(errors).toEqual([]);
+  await releaseAll(setup, leases);
+});
+
+it("a lease is lost if a proxy has moved its key, although the script still finds an outdated copy", async () => {
+  const { setup, leases } = await startBeating();
+  setup.node(0).fault = async (sent, execute) => {
+    if (sent.command[0] === "MGET") return ((await execute()) as unknown[]).with(1, null);
+    return sent.kind === "extend" && sent.options.key === "lock:1" ? 0 : execute();
+  };
+  await untilBeat(setup);
+  await setup.clock.advance(0);
+  expect(leases.map((lease) => lease.isHeld())).toEqual([true, false, true]);
+  await releaseAll(setup, leases);
+});
+
+it("beats end for good if a proxy runs the script on another server than that of a key", async () => {
+  const { setup, leases } = await startBeating();
+  setup.node(0).fault = only("beat", () => "nnn");
+  await setup.clock.advance(10 * INTERVAL_MS);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([1, 30]);
+  expectBacked(setup, leases);
+  await releaseAll(setup, leases);
+});
+
+it.each([300, 900, 2_000, 3_000, 4_000, 6_000, 9_000])(
+  "leases outlast blocking steps of %i ms that begin just after a beat is sent",
+  async (stepMs) => {
+    const { setup, redlock, leases } = await startBeating();
+    const losses = heard(redlock, "lost");
+    const sockets = unread();
+    setup.node(0).fault = sockets.fault;
+    await untilBeat(setup);
+    for (let blockedMs = 0; blockedMs < 40_000; blockedMs += stepMs) {
+      block(setup, stepMs);
+      sockets.read();
+      await setup.clock.settle();
+      expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
+    }
+    expect(losses).toEqual([]);
+    setup.node(0).fault = undefined;
+    sockets.read();
+    await releaseAll(setup, leases);
+  },
+);
+
+it("a late beat is still sent, and then its leases extend themselves", async () => {
+  const { setup, leases } = await startBeating();
+  block(setup, 8_000);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([1, 0]);
+  await setup.clock.advance(0);
+  expect(setup.sent("extend")).toHaveLength(3);
+  await releaseAll(setup, leases);
+});
+
+it("leases whose late beat gets no answer are told at their deadline", async () => {
+  const { setup, redlock, leases } = await startBeating(1, { nodeTimeoutMs: 5_000 });
+  heard(redlock, "nodeFailed");
+  const losses = heard(redlock, "lost");
+  setup.node(0).fault = only(["beat", "extend"], lost);
+  block(setup, 8_000);
+  await setup.clock.advance(leases[0].remainingMs() + 1);
+  expect(losses).toHaveLength(3);
+  await setup.clock.advance(200);
+});
+
+it("after the process has blocked, a lease that gets no beat extends itself in the same turn of the event loop", async () => {
+  const { setup, leases } = await startBeating();
+  await releaseAll(setup, leases.slice(1));
+  block(setup, 8_000);
+  expect(setup.sent("extend")).toHaveLength(1);
+  await releaseAll(setup, leases);
+});
+
+it("leases are lost within a second after the machine has slept past their deadline, without a beat", async () => {
+  const { setup, redlock } = await startBeating();
+  const losses = heard(redlock, "lost");
+  setup.suspend(60_000);
+  await setup.clock.advance(1_000);
+  expect([losses.length, setup.sent("beat").length]).toEqual([3, 0]);
+});
