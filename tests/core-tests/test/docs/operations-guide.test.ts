@@ -12,7 +12,7 @@ import {
 import { ioredisNode } from "@redlatch/ioredis";
 import { pollUntil, type RealServer, requireProgram, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { callRedlatch } from "../../../../packages/cli/test/call-redlatch.ts";
 
 const guide = readFileSync(new URL("../../../../docs/operations.md", import.meta.url), "utf8");
@@ -53,6 +53,16 @@ const USES: Readonly<Record<string, (node: RedisNode) => Promise<unknown>>> = {
     return new Promise((resolve, reject) => {
       node.subscribe?.("lock:a", () => resolve("told")).then(() => lease.release(), reject);
     });
+  },
+  async "and for over 500 held locks"(node) {
+    const send = vi.spyOn(node, "send");
+    const redlock = locks(node, { ttlMs: 6_000 });
+    const acquire = (_: unknown, index: number) => redlock.acquire(`many:${index}`);
+    const leases = await Promise.all(Array.from({ length: 600 }, acquire));
+    const findMget = () => send.mock.calls.findIndex(([[name]]) => name === "MGET");
+    await pollUntil("there is a beat", () => findMget() >= 0);
+    expect(await send.mock.results[findMget()]!.value).not.toContain(null);
+    await Promise.all(leases.map((lease) => lease.release()));
   },
   "and for `fencing`": (node) => locks(node, { fencing: true }).using("a", () => "held"),
   async "and for `once`"(node) {
