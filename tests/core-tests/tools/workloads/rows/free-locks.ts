@@ -1,5 +1,5 @@
 import type { Redlock } from "@redlatch/core";
-import { loop, permit, plainLock, reader, result, twoResources } from "../loads.ts";
+import { burst, loop, permit, plainLock, reader, result, times, twoResources } from "../loads.ts";
 import type { Lock, Workload, World } from "../world.ts";
 
 /** One process makes 30 calls in a row on three servers. */
@@ -26,4 +26,18 @@ export const FREE_LOCKS: readonly Workload[] = [
     let keys = 0;
     return (work) => result(world, redlock, `page-${++keys}`)(work);
   }),
+  {
+    name: "one process holds 1,000 locks for 30 s",
+    clients: ["subscribers"],
+    roundTripsMs: [1],
+    runs: 1,
+    run(world) {
+      const redlock = world.start();
+      const lock =
+        (index: number): Lock =>
+        (work) =>
+          redlock.using(`session:${index}`, work);
+      return burst(world, times(1_000, lock), 3, () => 30_000);
+    },
+  },
 ];
