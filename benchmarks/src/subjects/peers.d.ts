@@ -7,7 +7,7 @@ declare module "redlock" {
     readonly retryJitter: number;
   }
   export default class Redlock {
-    constructor(clients: readonly unknown[], settings: Settings);
+    constructor(clients: readonly unknown[], settings: Partial<Settings>);
     acquire(resources: string[], ttlMs: number): Promise<{ release(): Promise<unknown> }>;
     using(
       resources: string[],
@@ -25,7 +25,7 @@ declare module "redlock4" {
     readonly retryJitter: number;
   }
   export default class Redlock {
-    constructor(clients: readonly unknown[], options: Options);
+    constructor(clients: readonly unknown[], options: Partial<Options>);
     lock(resource: string, ttlMs: number): PromiseLike<{ unlock(): PromiseLike<unknown> }>;
     on(event: "clientError", listener: () => void): unknown;
   }

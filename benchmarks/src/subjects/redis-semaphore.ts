@@ -15,16 +15,19 @@ export const redisSemaphore: Subject = {
 export async function openRedisSemaphore(
   Class: typeof RedlockMutex,
   urls: readonly string[],
-  { ttlMs, waitMs = 10_000, pollMs = 10 }: Terms,
+  { ttlMs, waitMs, pollMs }: Terms,
 ): Promise<Locker> {
   const { clients, close } = await connectIoredis(urls);
+  const waiting = {
+    ...(waitMs !== undefined && { acquireTimeout: waitMs }),
+    ...(pollMs !== undefined && { retryInterval: pollMs }),
+  };
   return {
     acquire: async (key) => {
       // One for each acquisition, because two tasks with the same object would both get the lock.
       const mutex = new Class(clients, key, {
         lockTimeout: ttlMs,
-        acquireTimeout: waitMs,
-        retryInterval: pollMs,
+        ...waiting,
         // Without extension, like the other subjects.
         refreshInterval: 0,
       });
@@ -35,8 +38,7 @@ export async function openRedisSemaphore(
       const signal = { aborted: false };
       const mutex = new Class(clients, key, {
         lockTimeout: ttlMs,
-        acquireTimeout: waitMs,
-        retryInterval: pollMs,
+        ...waiting,
         onLockLost: () => {
           signal.aborted = true;
         },

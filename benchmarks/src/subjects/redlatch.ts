@@ -11,8 +11,8 @@ interface Build {
   readonly nodeRedisNode: typeof nodeRedisNode;
 }
 
-/** Redlatch's default, which calls with options pass themselves. */
-const WAIT_MS = 10_000;
+/** What a call with options passes if the scenario sets no time. Any value will do: it shows what an option costs. */
+const OPTION_WAIT_MS = 10_000;
 
 /** Returns a build on ioredis, the same with options in each call, and the build on node-redis, in this order. */
 export function createRedlatchSubjects(name: string, load: () => Promise<Build>): Subject[] {
@@ -22,12 +22,13 @@ export function createRedlatchSubjects(name: string, load: () => Promise<Build>)
     kind: "redlatch",
     maxNodes: Infinity,
     extensionPeriodMs: (ttlMs) => ttlMs / 3,
-    async open(urls, { ttlMs, waitMs = WAIT_MS }) {
+    async open(urls, { ttlMs, waitMs }) {
       const build = await load();
       const { nodes, close } = await connectNodes(build, driver, urls);
       if (!hasOptions) return toLocker(new build.Redlock(nodes, { ttlMs, waitMs }), close);
       // A program writes its options into each call, so each call gets a new object.
-      return toLocker(new build.Redlock(nodes), close, () => ({ ttlMs, waitMs }));
+      const createOptions = () => ({ ttlMs, waitMs: waitMs ?? OPTION_WAIT_MS });
+      return toLocker(new build.Redlock(nodes), close, createOptions);
     },
   });
   return [create("ioredis", false), create("ioredis", true), create("node-redis", false)];

@@ -6,7 +6,10 @@ import {
 } from "redlock-universal";
 import type { Locker, Subject, Terms } from "../subject.ts";
 import { connectIoredis, connectNodeRedis } from "./connections.ts";
-import { retryOptions } from "./retries.ts";
+import { countRetries } from "./retries.ts";
+
+/** The default interval of `createRedlock`, which is twice that of its simple lock. A test compares it. */
+export const UNIVERSAL_POLL_MS = 200;
 
 const common = {
   kind: "peer",
@@ -42,16 +45,20 @@ export const redlockUniversalOnNodeRedis: Subject = {
   },
 };
 
+/** What the terms leave open is left out, so that the library applies its default. */
+export function universalRetryOptions({ waitMs, pollMs }: Terms) {
+  return {
+    ...(waitMs !== undefined && {
+      retryAttempts: countRetries(waitMs, pollMs ?? UNIVERSAL_POLL_MS),
+    }),
+    ...(pollMs !== undefined && { retryDelay: pollMs }),
+  };
+}
+
 function locker(adapters: readonly RedisAdapter[], terms: Terms, close: () => void): Locker {
-  const { count, delayMs } = retryOptions(terms, { delayMs: 100, count: 3 });
+  const retries = universalRetryOptions(terms);
   const createLock = (key: string) =>
-    createRedlock({
-      adapters,
-      key,
-      ttl: terms.ttlMs,
-      retryAttempts: count,
-      retryDelay: delayMs,
-    });
+    createRedlock({ adapters, key, ttl: terms.ttlMs, ...retries });
   return {
     acquire: async (key) => {
       const lock = createLock(key);

@@ -1,20 +1,17 @@
 import type { Terms } from "../subject.ts";
 
+/** The default interval of redlock 4, redlock 5 and its fork. A test compares it with theirs. */
+export const REDLOCK_POLL_MS = 200;
+
 /**
- * Returns the settings for libraries that count their retries. There are enough retries to wait as long as requested,
- * with the library's own interval or the given one. Empty if neither is given.
+ * Returns the settings for redlock and its fork: enough retries to wait as long as requested, with the library's own
+ * interval or the given one. What the terms leave open is left out, so that the library applies its default.
  */
-export function retryOptions(
-  { waitMs, pollMs }: Terms,
-  defaults: { readonly delayMs: number; readonly count: number },
-): { readonly count: number; readonly delayMs: number; readonly jitterMs: number | undefined } {
-  const delayMs = pollMs ?? defaults.delayMs;
-  const count = waitMs === undefined ? defaults.count : Math.ceil(waitMs / delayMs);
-  return { count, delayMs, jitterMs: pollMs === undefined ? undefined : pollMs / 2 };
+export function redlockRetryOptions({ waitMs, pollMs }: Terms) {
+  return {
+    ...(waitMs !== undefined && { retryCount: countRetries(waitMs, pollMs ?? REDLOCK_POLL_MS) }),
+    ...(pollMs !== undefined && { retryDelay: pollMs, retryJitter: pollMs / 2 }),
+  };
 }
 
-/** The same in the form of redlock and its fork. */
-export function redlockRetryOptions(terms: Terms) {
-  const { count, delayMs, jitterMs = 100 } = retryOptions(terms, { delayMs: 200, count: 10 });
-  return { retryCount: count, retryDelay: delayMs, retryJitter: jitterMs };
-}
+export const countRetries = (waitMs: number, pollMs: number): number => Math.ceil(waitMs / pollMs);

@@ -3,7 +3,6 @@ import { lock } from "simple-redis-mutex";
 import type { Subject } from "../subject.ts";
 import { connectNodeRedis } from "./connections.ts";
 
-const WAIT_MS = 10_000;
 const LIBRARY_CLOSES_MS = 50;
 
 export const simpleRedisMutex: Subject = {
@@ -11,15 +10,15 @@ export const simpleRedisMutex: Subject = {
   driver: "node-redis",
   kind: "peer",
   maxNodes: 1,
-  async open(urls, { ttlMs, waitMs = WAIT_MS }) {
+  async open(urls, { ttlMs, waitMs }) {
     const { clients } = await connectNodeRedis(urls);
     const [client] = clients;
     // The first call runs alone. Several at once would open several subscribers. The library forgets all but one of
     // them, and they would reconnect for ever.
     await (await lock(client as never, "opened", { timeout: ttlMs }))();
+    const waiting = waitMs === undefined ? {} : { failAfter: waitMs };
     return {
-      // By default it would wait for ever.
-      acquire: (key) => lock(client as never, key, { timeout: ttlMs, failAfter: waitMs }),
+      acquire: (key) => lock(client as never, key, { timeout: ttlMs, ...waiting }),
       close: async () => {
         // Unlike destroy(), this also makes the library close its connection for subscriptions. The library does not
         // report when that is done, and does not catch the error if the server ends first.
