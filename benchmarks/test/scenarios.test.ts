@@ -26,6 +26,17 @@ async function runQuickly(name: string): Promise<{ details: Details; page: strin
   return { details, page: paths.page };
 }
 
+/** What the figures of a scenario must show on any machine. */
+const expectations: Record<string, (details: Details) => void> = {
+  "hand-over": ({ tables: [loopback, distant] }) => {
+    expect(loopback?.title).toMatch(/loopback$/);
+    expect(distant?.title).toMatch(/2 ms round trip$/);
+    // The reply that grants the lock is delayed, by a timer that can fire up to 1 ms early.
+    for (const [name, medianMs] of distant!.rows)
+      expect(Number(medianMs), name).toBeGreaterThanOrEqual(1);
+  },
+};
+
 it.each(pageScenarios)(
   "a quick run of $name gives details that fill its section of the page",
   async ({ name }) => {
@@ -35,6 +46,7 @@ it.each(pageScenarios)(
       // The others may fail, which is a result.
       expect(rows[0]?.join()).not.toMatch(/–|failed/);
     }
+    expectations[name]?.(details);
     await updatePage(page, details);
     const [, section = ""] = (await readFile(page, "utf8")).split(`pnpm bench: ${name} -->`);
     expect(section.split("<!--")[0]).toMatch(/with `--quick`.*\| Redlatch .*Measured on/s);

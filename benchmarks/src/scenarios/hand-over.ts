@@ -1,18 +1,32 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { startServers } from "@redlatch/test-servers";
-import { percentile } from "../measure/statistics.ts";
+import { startNetwork } from "../measure/network.ts";
+import { median, percentile } from "../measure/statistics.ts";
 import { counted } from "../report/figures.ts";
-import type { Bench, Scenario } from "../scenario.ts";
+import type { Bench, Scenario, Table } from "../scenario.ts";
 import { selectForServers } from "../subject.ts";
 import { libraries } from "../subjects/index.ts";
 import { type Crew, startCrew, type Worker } from "../workers/worker-pool.ts";
 
 const SERVERS = [1, 5];
+const DELAY_MS = 2;
+const DELAYS_MS = [0, DELAY_MS];
 /** The short TTL ends the wait for keys that a library has left behind. */
 const TERMS = { ttlMs: 5_000, waitMs: 20_000 };
 
-/** The durations of the hand-overs in milliseconds, by the name of the subject. */
-type Times = Readonly<Record<string, readonly number[]>>;
+interface Setting {
+  readonly servers: number;
+  readonly delayMs: number;
+}
+
+const SETTINGS: readonly Setting[] = DELAYS_MS.flatMap((delayMs) =>
+  SERVERS.map((servers) => ({ servers, delayMs })),
+);
+
+interface Result extends Setting {
+  readonly pingMs: number;
+  /** The durations of the hand-overs, by the name of the subject. */
+  readonly timesMs: Readonly<Record<string, readonly number[]>>;
+}
 
 export const handOver: Scenario = {
   name: "hand-over",
@@ -20,44 +34,51 @@ export const handOver: Scenario = {
   // Polling adds 60 ms on average.
   secondsFor: ({ handOver: { rounds, handOvers, holdMs } }) =>
     1 +
-    (SERVERS.length * libraries.length * (rounds * handOvers + 1) * (1.5 * holdMs + 60)) / 1_000,
+    (SETTINGS.length * libraries.length * (rounds * handOvers + 1) * (1.5 * holdMs + 60)) / 1_000,
   async run(bench) {
     const { rounds, handOvers, holdMs } = bench.sizes.handOver;
     await using crew = await startCrew(2);
-    const columns: Times[] = [];
-    for (const servers of SERVERS) columns.push(await measure(bench, crew, servers));
+    const results: Result[] = [];
+    for (const setting of SETTINGS) results.push(await measure(bench, crew, setting));
+    const selectDelayed = (ms: number) => results.filter(({ delayMs }) => delayMs === ms);
+    const pingMs = median(selectDelayed(DELAY_MS).map(({ pingMs }) => pingMs));
     return {
-      tables: [
-        {
-          title: "Milliseconds from a release until the waiting process has the lock",
-          columns: [
-            "library",
-            ...SERVERS.flatMap((servers) =>
-              ["median", "p90"].map((name) => `${counted(servers, "server")}, ${name}`),
-            ),
-          ],
-          rows: libraries.map(({ name }) => [
-            name,
-            ...columns.flatMap(({ [name]: timesMs }) =>
-              [0.5, 0.9].map((part) => (timesMs ? percentile(timesMs, part).toFixed(1) : "–")),
-            ),
-          ]),
-        },
-      ],
+      tables: DELAYS_MS.map((delayMs) => createTable(delayMs, selectDelayed(delayMs))),
       notes: [
-        `One process holds the lock for ${holdMs} to ${2 * holdMs} ms while another one waits, on loopback. Each ` +
-          `figure comes from ${counted(rounds * handOvers, "release")}. Libraries that poll use their default interval.`,
+        `One process holds the lock for ${holdMs} to ${2 * holdMs} ms while another one waits. Each figure comes ` +
+          `from ${counted(rounds * handOvers, "release")}. Libraries that poll use their default interval. For the ` +
+          `round trip, a proxy delays each reply and message by ${DELAY_MS} ms: a PING took ${pingMs.toFixed(1)} ms.`,
       ],
-      trials: columns,
+      trials: results,
     };
   },
 };
 
-async function measure(bench: Bench, crew: Crew, servers: number): Promise<Times> {
+const describeDelay = (delayMs: number): string =>
+  delayMs === 0 ? "loopback" : `${delayMs} ms round trip`;
+
+const createTable = (delayMs: number, results: readonly Result[]): Table => ({
+  title: `Milliseconds from a release until the waiting process has the lock, ${describeDelay(delayMs)}`,
+  columns: [
+    "library",
+    ...results.flatMap(({ servers }) =>
+      ["median", "p90"].map((name) => `${counted(servers, "server")}, ${name}`),
+    ),
+  ],
+  rows: libraries.map(({ name }) => [
+    name,
+    ...results.flatMap(({ timesMs: { [name]: ownMs } }) =>
+      [0.5, 0.9].map((part) => (ownMs ? percentile(ownMs, part).toFixed(1) : "–")),
+    ),
+  ]),
+});
+
+async function measure(bench: Bench, crew: Crew, setting: Setting): Promise<Result> {
   const { rounds, handOvers, holdMs } = bench.sizes.handOver;
-  bench.say(counted(servers, "server"));
-  await using pool = await startServers(servers);
-  const urls = pool.servers.map(({ url }) => url);
+  const { servers, delayMs } = setting;
+  bench.say(`${counted(servers, "server")}, ${describeDelay(delayMs)}`);
+  await using network = await startNetwork(servers, delayMs);
+  const { urls, pingMs } = network;
   const items = selectForServers(libraries, servers).map(({ name }) => name);
   const runTrial = async (subject: string): Promise<number[]> => {
     const timesMs: number[] = [];
@@ -74,7 +95,8 @@ async function measure(bench: Bench, crew: Crew, servers: number): Promise<Times
   const times = await bench.trials.runRounds({ items, rounds, run: runTrial });
   for (const subject of items)
     await Promise.all(crew.workers.map((worker) => worker.ask({ kind: "close", subject })));
-  return Object.fromEntries([...times].map(([subject, timesMs]) => [subject, timesMs.flat()]));
+  const timesMs = Object.fromEntries([...times].map(([subject, own]) => [subject, own.flat()]));
+  return { ...setting, pingMs, timesMs };
 }
 
 async function passOn(
