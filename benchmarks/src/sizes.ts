@@ -44,6 +44,11 @@ export interface Sizes {
   readonly replicas: { readonly rounds: number; readonly sliceMs: number };
   readonly scaleLeases: {
     readonly locks: number;
+    readonly servers: number;
+    /** Only libraries whose name contains one of these words are measured. By default all are. */
+    readonly libraries?: readonly string[];
+    /** Over how many extension periods the locks are acquired, if that happens evenly. */
+    readonly spreadPeriods: number;
     readonly warmUpPeriods: number;
     /** How many extension periods are measured. Only a whole number counts all locks equally often. */
     readonly periods: number;
@@ -76,6 +81,8 @@ export const full: Sizes = {
   replicas: { rounds: 7, sliceMs: 500 },
   scaleLeases: {
     locks: 10_000,
+    servers: 1,
+    spreadPeriods: 1,
     warmUpPeriods: 0.5,
     periods: 2,
     sharesProcess: false,
@@ -95,6 +102,8 @@ export const quick: Sizes = {
   replicas: { rounds: 1, sliceMs: 10 },
   scaleLeases: {
     locks: 10,
+    servers: 1,
+    spreadPeriods: 0.01,
     warmUpPeriods: 0,
     periods: 0.001,
     sharesProcess: true,

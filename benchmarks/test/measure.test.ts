@@ -1,5 +1,7 @@
-import { describe, expect, it } from "vitest";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { runCycles } from "../src/measure/cycles.ts";
+import { holdLocks } from "../src/measure/held-locks.ts";
 import { NO_ANSWER, within } from "../src/measure/limit.ts";
 import { overlapsIn } from "../src/measure/overlaps.ts";
 import { rotated, Trials } from "../src/measure/rounds.ts";
@@ -102,6 +104,27 @@ describe("cycles", () => {
     expect(slice).toMatchObject({ stuck: 0, firstError: "Error: no" });
     expect(slice.failed).toBeGreaterThan(0);
   });
+});
+
+it("locks that are acquired evenly are not early, and keep up although each one takes a while", async () => {
+  vi.stubGlobal("gc", () => {});
+  onTestFinished(() => {
+    vi.unstubAllGlobals();
+  });
+  const askedAfterMs: number[] = [];
+  const startMs = performance.now();
+  const using: Locker["using"] = async (_, work) => {
+    askedAfterMs.push(performance.now() - startMs);
+    await sleep(10);
+    await work({ aborted: false });
+  };
+  const held = await holdLocks({ ...open, using }, { locks: 1_000, spreadMs: 200 });
+  held.end();
+  expect(askedAfterMs).toHaveLength(1_000);
+  // A timer can fire a little early.
+  expect(askedAfterMs.filter((ms, index) => ms < index * 0.2 - 2)).toEqual([]);
+  // One after the other, they would take 10 s.
+  expect(held.acquiredAfterMs).toBeLessThan(4_000);
 });
 
 it("overlaps are sections that begin before all earlier ones have ended, in whatever order they are reported", () => {

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { type Paths, report } from "../src/main.ts";
 import { barChart } from "../src/report/bar-chart.ts";
 import type { Details } from "../src/report/details.ts";
-import { counted, figure, ratio, rounded } from "../src/report/figures.ts";
+import { coarse, counted, figure, ratio, rounded } from "../src/report/figures.ts";
 import { renderSection } from "../src/report/markdown.ts";
 import { updateSection } from "../src/report/sections.ts";
 import { pageScenarios } from "../src/scenarios/index.ts";
@@ -139,6 +139,10 @@ it.each([
 ])("the figure %d is shown as %s", (value, text) => expect(figure(value)).toBe(text));
 
 it("a measured figure keeps three digits", () => expect(rounded(20_415)).toBe("20,400"));
+
+it("the figure of a single trial keeps two digits, however small it is", () => {
+  expect([23.4, 5.04, 0.512, 147].map(coarse)).toEqual(["23", "5.0", "0.51", "150"]);
+});
 
 it("a ratio is shown with its sign", () => expect(ratio(1.5)).toBe("1.50x"));
 

@@ -35,6 +35,17 @@ const expectations: Record<string, (details: Details) => void> = {
     for (const [name, medianMs] of distant!.rows)
       expect(Number(medianMs), name).toBeGreaterThanOrEqual(1);
   },
+  "scale-leases": ({ tables, trials }) => {
+    expect(tables.map(({ title }) => title)).toEqual([
+      "10 held locks, acquired in one burst, 1 server",
+      "10 held locks, acquired evenly, 1 server",
+    ]);
+    const all = trials as { pattern: string; spreadMs: number; acquiredAfterMs: number }[];
+    for (const { pattern, spreadMs, acquiredAfterMs } of all) {
+      expect(spreadMs > 0).toBe(pattern === "evenly");
+      expect(acquiredAfterMs).toBeGreaterThan(0.8 * spreadMs);
+    }
+  },
 };
 
 it.each(pageScenarios)(

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Locker, LossSignal } from "../subject.ts";
 
-/** How many locks are acquired at once. */
+/** The most locks that are acquired concurrently. */
 const BATCH_SIZE = 500;
 
 export interface HoldWish {
   readonly locks: number;
-  /** The time over which the locks are acquired one by one. Without it they come in one burst. */
+  /** The time over which the locks are acquired evenly. Without it they come in one burst. */
   readonly spreadMs?: number;
 }
 
@@ -20,6 +20,8 @@ export interface HoldingCost {
 }
 
 export interface HeldLocks {
+  /** How long it took to acquire all locks. */
+  readonly acquiredAfterMs: number;
   /** Measures what the locks cost during this time. */
   watch(durationMs: number): Promise<HoldingCost>;
   /** Ends the work under all locks, and does not wait for their release. */
@@ -42,18 +44,20 @@ export async function holdLocks(
       }).catch(reject);
     });
   const signals: LossSignal[] = [];
-  const batchSize = spreadMs > 0 ? 1 : BATCH_SIZE;
   const startMs = performance.now();
   while (signals.length < locks) {
     const earlyMs = startMs + (spreadMs * signals.length) / locks - performance.now();
     if (earlyMs > 0) await sleep(earlyMs);
+    // One lock after the other would fall behind, because thousands are due in a second.
+    const due = countDue(locks, spreadMs, performance.now() - startMs) - signals.length;
     const keys = Array.from(
-      { length: Math.min(batchSize, locks - signals.length) },
+      { length: Math.min(BATCH_SIZE, Math.max(1, due)) },
       (_, index) => `lease:${signals.length + index}`,
     );
     signals.push(...(await Promise.all(keys.map(hold))));
   }
   return {
+    acquiredAfterMs: performance.now() - startMs,
     async watch(durationMs) {
       const cpuShare = await measureCpuShare(durationMs);
       const lost = signals.filter(({ aborted }) => aborted).length;
@@ -62,6 +66,10 @@ export async function holdLocks(
     end,
   };
 }
+
+/** Returns how many locks should have been requested by now. The first is due at the start. */
+const countDue = (locks: number, spreadMs: number, elapsedMs: number): number =>
+  elapsedMs >= spreadMs ? locks : Math.floor((locks * elapsedMs) / spreadMs) + 1;
 
 async function measureCpuShare(durationMs: number): Promise<number> {
   const cpu = process.cpuUsage();

@@ -19,5 +19,9 @@ export const percent = (share: number): string =>
 export const counted = (count: number, noun: string, plural = `${noun}s`): string =>
   `${figure(count)} ${count === 1 ? noun : plural}`;
 
+/** Rounds the figure of a single trial to two significant digits. */
+export const coarse = (value: number): string =>
+  value.toLocaleString("en-US", { minimumSignificantDigits: 2, maximumSignificantDigits: 2 });
+
 /** Rounds a measured figure to three significant digits, because further ones are noise. */
 export const rounded = (value: number): string => figure(Number(value.toPrecision(3)));

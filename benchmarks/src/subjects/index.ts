@@ -31,6 +31,13 @@ export const libraries: readonly Subject[] = [
   ...peers,
 ];
 
+/** The libraries that extend locks by themselves, and Redlatch on both drivers. */
+export const extendingLibraries = [
+  ...libraries.slice(0, 1),
+  ...redlatch.filter(({ driver }) => driver === "node-redis"),
+  ...libraries.slice(1),
+].filter((subject): subject is Required<Subject> => subject.extensionPeriodMs !== undefined);
+
 export const subjects: readonly Subject[] = [
   ...redlatch,
   ...earlier,

@@ -28,7 +28,7 @@ export interface Answers {
   readonly acquire: { readonly atMs: number };
   /** When the release was called. */
   readonly release: { readonly atMs: number };
-  readonly hold: null;
+  readonly hold: { readonly acquiredAfterMs: number };
   /** What the locks of `hold` cost. */
   readonly watch: HoldingCost;
   readonly close: null;

@@ -36,9 +36,11 @@ async function obey(order: Order): Promise<unknown> {
       await held.get(subject)?.();
       return { atMs };
     }
-    case "hold":
-      extended.set(subject, await holdLocks(locker, order));
-      return null;
+    case "hold": {
+      const locks = await holdLocks(locker, order);
+      extended.set(subject, locks);
+      return { acquiredAfterMs: locks.acquiredAfterMs };
+    }
     case "watch":
       return extended.get(subject)?.watch(order.durationMs);
     case "close":
