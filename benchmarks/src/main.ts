@@ -10,8 +10,10 @@ import { findObstacle, updatePage } from "./report/page.ts";
 import { writeDetails } from "./report/write-details.ts";
 import type { Scenario } from "./scenario.ts";
 import { otherScenarios, pageScenarios } from "./scenarios/index.ts";
+import { scaleLeases } from "./scenarios/scale-leases.ts";
 import { full, quick, type Sizes } from "./sizes.ts";
 import { earlier } from "./subjects/index.ts";
+import { parseVariation, type Variation } from "./variation.ts";
 
 const scenarios = [...pageScenarios, ...otherScenarios];
 
@@ -25,11 +27,17 @@ and updates docs/why/comparison.md
   --skip WORDS    leaves such scenarios out, e.g. --skip contention
   --help          print this text
 
+With --only scale-leases, these options change what is measured, and the page is not changed:
+
+  --locks N          the number of held locks
+  --servers N        the number of servers
+  --libraries WORDS  only libraries whose name contains one of the words, e.g. --libraries "Redlatch,redlock 5"
+
 With AGAINST=<commit> in the environment, Redlatch at that commit is measured, too, and the page is not changed.
 
 scenarios of the page: ${listNames(pageScenarios)}
 only with --only: ${listNames(otherScenarios)}
-details: benchmarks/results/<scenario>.md and .json, or in its folders quick and against`;
+details: benchmarks/results/<scenario>.md and .json, or in a folder there if the options rule out the page`;
 
 /** Where a run writes. */
 export interface Paths {
@@ -46,8 +54,10 @@ const WRONG_USAGE = 2;
 /** Runs what the command line requests. Returns the exit code. */
 export async function main(args: readonly string[], paths: Paths = PATHS): Promise<number> {
   let values: ReturnType<typeof parseArguments>;
+  let variation: Variation | undefined;
   try {
     values = parseArguments(args);
+    variation = parseVariation(values, values.quick ? quick : full);
   } catch (error) {
     return refuse((error as Error).message);
   }
@@ -61,14 +71,17 @@ export async function main(args: readonly string[], paths: Paths = PATHS): Promi
   if (stranger !== undefined) return refuse(`no scenario's name contains ${stranger}`);
   const chosen = chosenBy(values.only, values.skip);
   if (chosen.length === 0) return refuse("nothing is left to run");
-  const sizes = values.quick ? quick : full;
+  if (variation && chosen.some((scenario) => scenario !== scaleLeases))
+    return refuse("--locks, --servers and --libraries need --only scale-leases");
+  const sizes = variation?.sizes ?? (values.quick ? quick : full);
+  const kind: RunKind = { isQuick: values.quick, variation: variation?.name };
   console.log(describePlan(chosen, sizes));
   // The results of each scenario are written when it is done, so an interrupted run keeps them.
   const failed: string[] = [];
   for (const [index, scenario] of chosen.entries()) {
     console.log(`${index + 1} of ${chosen.length}, ${scenario.name}: ${scenario.title}`);
     try {
-      if (!(await report(await measure(scenario, sizes), paths))) failed.push(scenario.name);
+      if (!(await report(await measure(scenario, sizes, kind), paths))) failed.push(scenario.name);
     } catch (error) {
       failed.push(scenario.name);
       console.error(`${scenario.name} failed, and its old results were kept:`, error);
@@ -89,6 +102,9 @@ const parseArguments = (args: readonly string[]) =>
       quick: { type: "boolean", default: false },
       only: { type: "string" },
       skip: { type: "string" },
+      locks: { type: "string" },
+      servers: { type: "string" },
+      libraries: { type: "string" },
       help: { type: "boolean" },
     },
   }).values;
@@ -121,7 +137,9 @@ function describePlan(chosen: readonly Scenario[], sizes: Sizes): string {
 const duration = (seconds: number): string =>
   seconds < 120 ? `${seconds.toFixed(0)} s` : `${(seconds / 60).toFixed(0)} minutes`;
 
-async function measure(scenario: Scenario, sizes: Sizes): Promise<Details> {
+type RunKind = Pick<Details, "isQuick" | "variation">;
+
+async function measure(scenario: Scenario, sizes: Sizes, kind: RunKind): Promise<Details> {
   const record = startRecord();
   const readOtherPrograms = watchOtherPrograms();
   const startMs = performance.now();
@@ -132,7 +150,7 @@ async function measure(scenario: Scenario, sizes: Sizes): Promise<Details> {
     title: scenario.title,
     ...record,
     seconds: (performance.now() - startMs) / 1_000,
-    isQuick: sizes === quick,
+    ...kind,
     hasEarlierCommit: earlier.length > 0,
     counts: trials.counts,
     otherPrograms: readOtherPrograms(),
@@ -142,9 +160,9 @@ async function measure(scenario: Scenario, sizes: Sizes): Promise<Details> {
 
 /** Writes the details, and the page if they are fit for it. Returns false if the scenario has to be run again. */
 export async function report(details: Details, paths: Paths): Promise<boolean> {
-  const { scenario, seconds, isQuick, hasEarlierCommit, counts } = details;
+  const { scenario, seconds, isQuick, hasEarlierCommit, variation = "", counts } = details;
   const folder = isQuick ? "quick" : hasEarlierCommit ? "against" : "";
-  const path = await writeDetails(join(paths.results, folder), details);
+  const path = await writeDetails(join(paths.results, folder, variation), details);
   console.log(`  took ${seconds.toFixed(0)} s, details in ${relative(process.cwd(), path)}`);
   if (pageScenarios.some(({ name }) => name === scenario)) {
     const obstacle = findObstacle(details);

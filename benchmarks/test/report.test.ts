@@ -98,6 +98,12 @@ it.each([
     file: "against/usage.md",
     isDone: true,
   },
+  {
+    kind: "a run with other sizes",
+    run: { ...details, variation: "locks-5-servers-3" },
+    file: "locks-5-servers-3/usage.md",
+    isDone: true,
+  },
   { kind: "a disturbed run", run: disturbed, file: "usage.md", isDone: false },
   {
     kind: "a scenario without a section",

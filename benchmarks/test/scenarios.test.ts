@@ -68,6 +68,20 @@ it.each(pageScenarios)(
   },
 );
 
+it("options choose the number of held locks, the servers and the libraries", async () => {
+  const paths = await createWorkspace();
+  const options = ["--locks", "7", "--servers", "3", "--libraries", "on node-redis,redlock 5"];
+  expect(await main(["--quick", "--only", "scale-leases", ...options], paths)).toBe(0);
+  const path = join(paths.results, "quick/locks-7-servers-3/scale-leases.json");
+  const { tables }: Details = JSON.parse(await readFile(path, "utf8"));
+  expect(tables).toHaveLength(2);
+  for (const { title, columns, rows } of tables) {
+    expect(title).toMatch(/^7 held locks, .*, 3 servers$/);
+    expect(rows.map(([name]) => name)).toEqual(["Redlatch on node-redis", "redlock 5.0.0-beta.2"]);
+    expect(rows[1]?.[columns.indexOf("relative CPU time")]).toBe("1.00x");
+  }
+});
+
 it.each(otherScenarios)("a quick run of $name fills its tables", async ({ name }) => {
   await runQuickly(name);
 });

@@ -10,6 +10,8 @@ export interface Details extends RunRecord, Findings {
   readonly isQuick: boolean;
   /** Whether an earlier commit was measured, too. */
   readonly hasEarlierCommit: boolean;
+  /** The name of the variation, if options have changed what the scenario measures. */
+  readonly variation?: string | undefined;
   readonly counts: TrialCounts;
   /** How much of one core other programs used, on average. */
   readonly otherPrograms: number;

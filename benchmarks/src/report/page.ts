@@ -6,9 +6,11 @@ import { renderSection } from "./markdown.ts";
 import { updateSection } from "./sections.ts";
 
 /** Returns why the results of a run must not be published, or undefined if they may. */
-export function findObstacle({ isQuick, hasEarlierCommit, counts }: Details): string | undefined {
+export function findObstacle(details: Details): string | undefined {
+  const { isQuick, hasEarlierCommit, variation, counts } = details;
   if (isQuick) return "this was a quick run";
   if (hasEarlierCommit) return "this run has rows for an earlier commit";
+  if (variation !== undefined) return "options changed what this run measures";
   if (counts.unreliable > 0) return "other programs disturbed too many trials";
   return undefined;
 }
