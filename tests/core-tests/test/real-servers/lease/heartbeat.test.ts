@@ -3,7 +3,7 @@ import { type Lease, type RedisNode, Redlock, type RedlockOptions } from "@redla
 import { ioredisNode } from "@redlatch/ioredis";
 import { nodeRedisNode } from "@redlatch/redis";
 import { type RealServer, startServers, startTwemproxy, tcpProxy } from "@redlatch/test-servers";
-import { Redis, type RedisOptions } from "ioredis";
+import { Redis } from "ioredis";
 import { createClient } from "redis";
 import { expect, it, onTestFinished, vi } from "vitest";
 
@@ -14,7 +14,7 @@ const SOON = { timeout: 20_000 };
 /** Twemproxy refuses the commands that ioredis sends by default. */
 const FOR_PROXY = { protocol: 2, enableReadyCheck: false, disableClientInfo: true } as const;
 
-function connectIoredis(url: string, options: RedisOptions = {}): RedisNode {
+function connectIoredis(url: string, options = {}): RedisNode {
   const client = new Redis(url, options).on("error", () => {});
   onTestFinished(() => client.disconnect());
   return ioredisNode(client);
