@@ -85,9 +85,9 @@ export class Lease extends BaseLease {
     this.lock.claim.letGo();
   }
 
-  override renew(deadline: Instant, votes: Readonly<VotesByNode>): void {
+  override renew(deadline: Instant, votes: Readonly<VotesByNode>, now: Instant): void {
     this.#votes = votes;
-    super.renew(deadline, votes);
+    super.renew(deadline, votes, now);
   }
 
   protected startTimer(delayMs: number, callback: () => void): (() => void) | undefined {

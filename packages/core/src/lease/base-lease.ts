@@ -92,17 +92,19 @@ export abstract class BaseLease implements ExtendedLease {
    * Moves the deadline after a majority has extended the keys. If this process was busy and reads the answers only
    * after the old deadline, they count only if the nodes have had the keys all the time.
    */
-  renew(deadline: Instant, votes: Readonly<VotesByNode>): void {
+  renew(deadline: Instant, votes: Readonly<VotesByNode>, now: Instant): void {
     if (this.state !== "held") return;
-    if (this.untilDeadlineMs() <= 0 && !this.lock.claim.keyStates.haveKept(votes)) return;
     const before = this.#deadline;
-    this.#deadline = laterDeadline(before, deadline, readClocks(this.nodeGroup.clock));
+    if (remainingMs(before, now) <= 0 && !this.lock.claim.keyStates.haveKept(votes)) return;
+    this.#deadline = laterDeadline(before, deadline, now);
     this.#unreadTurns = 0;
-    const remainingMs = this.untilDeadlineMs();
-    if (this.#deadline === before || remainingMs <= 0) return;
-    this.nodeGroup.events.emit("extended", {
+    const { events } = this.nodeGroup;
+    if (this.#deadline === before || !events.isHeard("extended")) return;
+    const leftMs = this.untilDeadlineMs();
+    if (leftMs <= 0) return;
+    events.emit("extended", {
       resources: this.resources,
-      remainingMs,
+      remainingMs: leftMs,
       votes: receivedVotes(votes),
     });
   }

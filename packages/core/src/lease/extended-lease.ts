@@ -15,7 +15,7 @@ export interface ExtendedLease extends QueuedLease {
   readonly deadline: Instant;
   readonly notice: LossNotice;
   notHeldError(): RedlockError;
-  renew(deadline: Instant, votes: Readonly<VotesByNode>): void;
+  renew(deadline: Instant, votes: Readonly<VotesByNode>, now: Instant): void;
   lose(why: string, votes: readonly Vote[]): void;
   schedule(): void;
   /** Called when an automatic extension has renewed the lease. Some nodes may still answer its round. */

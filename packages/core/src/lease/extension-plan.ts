@@ -11,10 +11,6 @@ export const RETRY_AT: number = 1 / 10;
 /** The time between extensions has this many slots. Those in one slot run at its start, and so share a wake-up. */
 const SLOTS = 32;
 
-/** The start of the slot of a time of the monotonic clock. */
-export const roundToSlot = (dueMs: number, intervalMs: number): number =>
-  dueMs - (dueMs % (intervalMs / SLOTS));
-
 /**
  * When a lease is next extended automatically.
  *

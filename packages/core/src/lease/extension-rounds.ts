@@ -100,7 +100,7 @@ export class ExtensionRounds {
   /** Counts a beat as the extension in flight, so that the lease waits for its answers as it would for its own. */
   beginBeat({ round, ttlMs, sentMs, decided }: Beat): void {
     const { keyStates } = this.#lease.lock.claim;
-    keyStates.noteTtl(ttlMs);
+    keyStates.noteTtl(ttlMs, sentMs);
     keyStates.beginExtension(round);
     this.#running++;
     this.#last = decided;
@@ -183,8 +183,9 @@ export class ExtensionRounds {
         : undefined;
     if (majority === "no") lease.lose(this.#describeDenial(), votes);
     if (majority === "yes") {
-      this.#fastestMs = Math.min(this.#fastestMs, Math.floor(elapsedMs(from, this.#now())));
-      lease.renew(deadlineAfter(from, ttlMs, lease.settings.driftFactor), votesByNode);
+      const now = this.#now();
+      this.#fastestMs = Math.min(this.#fastestMs, Math.floor(elapsedMs(from, now)));
+      lease.renew(deadlineAfter(from, ttlMs, lease.settings.driftFactor), votesByNode, now);
     }
     // Only the answers to a later round could still save a lease that is past its deadline.
     const hasLaterRound = this.#sentMs > from.monotonicMs;

@@ -6,13 +6,19 @@ import { createSharedExtension } from "../quorum/shared-extension.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { BLOCKED_MS, type SharedTimer } from "../runtime/shared-timer.ts";
 import type { BaseLease } from "./base-lease.ts";
-import { EXTEND_AT, roundToSlot } from "./extension-plan.ts";
+import { EXTEND_AT } from "./extension-plan.ts";
 import type { Beat } from "./extension-rounds.ts";
 
 /** The server runs nothing else during a script, and this many keys take it about half a millisecond. */
 const MOST_LEASES = 100;
 
-/** Two times in the same slot can differ by this much, because the wall clock counts whole milliseconds. */
+/**
+ * The time between beats has this many slots. Those in one slot run at its start, and so share a wake-up. With 32 slots,
+ * they took a third more CPU time.
+ */
+const SLOTS = 4;
+
+/** Timers and the wall clock count whole milliseconds, so a time can be this much earlier than it was planned. */
 const ROUNDING_MS = 2;
 
 /** What the heartbeats of one Redlock share. */
@@ -46,7 +52,7 @@ export class Heartbeat {
     this.ttlMs = lease.extender.ttlMs;
     this.#driftFactor = lease.settings.driftFactor;
     this.#host = host;
-    this.#schedule(dueMs);
+    this.#schedule(this.#roundToSlot(dueMs));
   }
 
   get hasRoom(): boolean {
@@ -73,21 +79,24 @@ export class Heartbeat {
 
   #schedule(dueMs: number): void {
     const { nodeGroup, timer } = this.#host;
-    this.#dueMs = roundToSlot(dueMs, this.#intervalMs);
-    const delayMs = Math.max(0, this.#dueMs - nodeGroup.clock.monotonicMs());
+    this.#dueMs = dueMs;
+    const delayMs = Math.max(0, dueMs - nodeGroup.clock.monotonicMs());
     this.#cancelTimer = timer.after(delayMs, () => this.#onDue());
   }
 
   #onDue(): void {
     const { isOn, nodeGroup } = this.#host;
     const now = readClocks(nodeGroup.clock);
-    // The next turn of a process that blocks may come too late for a timer.
     const hasBlocked = now.monotonicMs - this.#dueMs >= BLOCKED_MS;
-    this.#schedule(now.monotonicMs + this.#intervalMs);
+    const nextMs = now.monotonicMs + this.#intervalMs;
+    // A process that blocks needs the whole interval to read the answers.
+    this.#schedule(hasBlocked ? nextMs : this.#roundToSlot(nextMs));
+    const untilNextMs = this.#dueMs - now.monotonicMs;
     // One lease extends itself with fewer commands.
     const isUseful = isOn && this.#leases.size > 1;
     for (const lease of this.#leases) {
-      if (isUseful && this.#canInclude(lease, now)) continue;
+      if (isUseful && canInclude(lease, now, untilNextMs)) continue;
+      // The next turn of a process that blocks may come too late for a timer.
       if (hasBlocked) lease.check();
       else lease.schedule();
     }
@@ -95,17 +104,7 @@ export class Heartbeat {
     // After a late beat, a deadline may come before the next one. The beat still keeps the keys alive at once, while
     // thousands of separate extensions could take seconds.
     for (const lease of this.#leases)
-      if (remainingMs(lease.deadline, now) <= this.#intervalMs) lease.schedule();
-  }
-
-  /** A lease has to wake by itself if it reaches its hold limit before the next beat. */
-  #canInclude({ deadline, extender, lock }: BaseLease, now: Instant): boolean {
-    return (
-      remainingMs(deadline, now) > 0 &&
-      extender.limit.remainingMs(now) > this.#intervalMs &&
-      extender.isIdle &&
-      lock.claim.keyStates.isSteady
-    );
+      if (remainingMs(lease.deadline, now) <= untilNextMs) lease.schedule();
   }
 
   async #beat(leases: readonly BaseLease[], from: Instant): Promise<void> {
@@ -143,8 +142,9 @@ export class Heartbeat {
   #renew(leases: readonly BaseLease[], from: Instant, votes: Readonly<VotesByNode>): void {
     const deadline = deadlineAfter(from, this.ttlMs, this.#driftFactor);
     const dueAt = laterBy(from, this.#intervalMs);
+    const now = readClocks(this.#host.nodeGroup.clock);
     for (const lease of leases) {
-      lease.renew(deadline, votes);
+      lease.renew(deadline, votes, now);
       if (this.#leases.has(lease)) lease.extender.plan.planAt(dueAt);
     }
   }
@@ -156,7 +156,23 @@ export class Heartbeat {
     lease.schedule();
   }
 
+  #roundToSlot(dueMs: number): number {
+    const slotMs = this.#intervalMs / SLOTS;
+    return Math.floor((dueMs + ROUNDING_MS) / slotMs) * slotMs;
+  }
+
   get #intervalMs(): number {
     return this.ttlMs * EXTEND_AT;
   }
 }
+
+/** Whether a beat may extend a lease now. If the lease reaches its hold limit before the next one, it needs a timer. */
+const canInclude = (
+  { deadline, extender, lock }: BaseLease,
+  now: Instant,
+  untilNextMs: number,
+): boolean =>
+  remainingMs(deadline, now) > 0 &&
+  extender.limit.remainingMs(now) > untilNextMs &&
+  extender.isIdle &&
+  lock.claim.keyStates.isSteady;

@@ -47,8 +47,9 @@ export function createSharedExtension(
       try {
         const results = await extendOnNode(node, claims, ttlMs, options);
         if (results.includes("elsewhere")) listener.onUnsupported();
+        const readMs = nodeGroup.clock.monotonicMs();
         claims.forEach((claim, position) => {
-          if (results[position] === "extended") claim.noteGrant(index, sentMs, ttlMs);
+          if (results[position] === "extended") claim.noteGrant(index, sentMs, ttlMs, readMs);
           else listener.onDenial(position);
         });
         onVote(readVote(node, 1));
