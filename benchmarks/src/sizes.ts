@@ -49,9 +49,11 @@ export interface Sizes {
     readonly libraries?: readonly string[];
     /** Over how many extension periods the locks are acquired, if that happens evenly. */
     readonly spreadPeriods: number;
-    readonly warmUpPeriods: number;
-    /** How many extension periods are measured. Only a whole number counts all locks equally often. */
-    readonly periods: number;
+    readonly warmUpMs: number;
+    /** For how long the costs are measured, at least. */
+    readonly watchMs: number;
+    /** That time is rounded up to a multiple of this many periods. Only whole ones count all locks equally often. */
+    readonly stepPeriods: number;
     /** Whether all trials run in one process, which saves time and spoils the figures. */
     readonly sharesProcess: boolean;
   };
@@ -83,8 +85,9 @@ export const full: Sizes = {
     locks: 10_000,
     servers: 1,
     spreadPeriods: 1,
-    warmUpPeriods: 0.5,
-    periods: 2,
+    warmUpMs: 11_000,
+    watchMs: 15_000,
+    stepPeriods: 1,
     sharesProcess: false,
   },
   stall: { locks: 1_000, spreadPeriods: 1, stallMs: 3_000, afterMs: 3_000 },
@@ -104,8 +107,9 @@ export const quick: Sizes = {
     locks: 10,
     servers: 1,
     spreadPeriods: 0.01,
-    warmUpPeriods: 0,
-    periods: 0.001,
+    warmUpMs: 0,
+    watchMs: 10,
+    stepPeriods: 0.001,
     sharesProcess: true,
   },
   stall: { locks: 10, spreadPeriods: 0.001, stallMs: 10, afterMs: 10 },

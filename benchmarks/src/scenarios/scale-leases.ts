@@ -24,6 +24,8 @@ interface Row {
   readonly periodMs: number;
   /** The time over which the locks are acquired, or 0 for a burst. */
   readonly spreadMs: number;
+  /** For how long the costs are measured. */
+  readonly durationMs: number;
 }
 
 interface Result extends Row, HoldingCost {
@@ -36,9 +38,10 @@ export const scaleLeases: Scenario = {
   name: "scale-leases",
   title: "Locks held and extended by one process",
   secondsFor({ scaleLeases: sizes }) {
-    const periods = sizes.warmUpPeriods + sizes.periods;
     const startMs = sizes.sharesProcess ? 200 : 2_000;
-    const rowsMs = listRows(sizes).map((row) => startMs + row.spreadMs + periods * row.periodMs);
+    const rowsMs = listRows(sizes).map(
+      (row) => startMs + row.spreadMs + sizes.warmUpMs + row.durationMs,
+    );
     return sum(rowsMs) / 1_000;
   },
   async run(bench) {
@@ -62,8 +65,8 @@ export const scaleLeases: Scenario = {
         "Each row is one trial in a new process, on loopback. The process holds the locks with " +
           "`using` or with redis-semaphore's `RedlockMutex`, and the library extends them at its default interval. " +
           `Even acquisitions are spread over ${counted(sizes.spreadPeriods, "interval")}, as those of sessions would be. ` +
-          `After a warm-up of ${sizes.warmUpPeriods} intervals, the process's CPU time and commands are ` +
-          `counted for ${counted(sizes.periods, "whole interval")}. The relative CPU time is compared with the lowest ` +
+          `After a warm-up of ${sizes.warmUpMs / 1_000} s, the process's CPU time and commands are ` +
+          `counted for whole intervals, and at least ${sizes.watchMs / 1_000} s. The relative CPU time is compared with the lowest ` +
           "of the other libraries. The heap is what the locks have added to it, after a garbage collection. A lock " +
           "counts as lost if its library reports that.",
       ],
@@ -72,7 +75,7 @@ export const scaleLeases: Scenario = {
   },
 };
 
-function listRows({ libraries, spreadPeriods }: Sizes["scaleLeases"]): Row[] {
+function listRows({ libraries, spreadPeriods, watchMs, stepPeriods }: Sizes["scaleLeases"]): Row[] {
   const chosen = extendingLibraries.filter(
     ({ name }) => libraries?.some((word) => name.includes(word)) ?? true,
   );
@@ -84,15 +87,17 @@ function listRows({ libraries, spreadPeriods }: Sizes["scaleLeases"]): Row[] {
       return ttlsMs.map((ttlMs) => {
         const periodMs = extensionPeriodMs(ttlMs);
         const spreadMs = isBurst ? 0 : spreadPeriods * periodMs;
-        return { subject, pattern, ttlMs, periodMs, spreadMs };
+        const stepMs = stepPeriods * periodMs;
+        const durationMs = Math.ceil(watchMs / stepMs) * stepMs;
+        return { subject, pattern, ttlMs, periodMs, spreadMs, durationMs };
       });
     }),
   );
 }
 
 async function measure({ sizes, say }: Bench, worker: Worker, row: Row): Promise<Result> {
-  const { locks, servers, warmUpPeriods, periods } = sizes.scaleLeases;
-  const { subject, pattern, ttlMs, periodMs, spreadMs } = row;
+  const { locks, servers, warmUpMs } = sizes.scaleLeases;
+  const { subject, pattern, ttlMs, spreadMs, durationMs } = row;
   await using pool = await startServers(servers);
   const urls = pool.servers.map(({ url }) => url);
   await worker.ask({ kind: "open", subject, urls, terms: { ttlMs } });
@@ -100,9 +105,8 @@ async function measure({ sizes, say }: Bench, worker: Worker, row: Row): Promise
   say(
     `${subject}, TTL ${ttlMs / 1_000} s: acquired ${pattern} in ${(acquiredAfterMs / 1_000).toFixed(1)} s`,
   );
-  await sleep(warmUpPeriods * periodMs);
+  await sleep(warmUpMs);
   await resetTraffic(pool.servers);
-  const durationMs = periods * periodMs;
   const cost = await worker.ask({ kind: "watch", subject, durationMs });
   const commands = await countCommands(pool.servers);
   await worker.ask({ kind: "close", subject });
