@@ -63,7 +63,7 @@ export const LOSING: readonly Mutation[] = [
     // The signal aborts at the deadline.
     name: "the timer at the deadline",
     violates: ["deadline"],
-    where: "BaseLease.schedule",
+    where: "BaseLease.untilCheckMs",
     anchor: "Math.min(this.$untilDeadlineMs(),",
     replacement: "Math.min(",
   },
