@@ -76,8 +76,10 @@ export class Executions implements NodeWitness {
     const wasUntilMs = before?.expiresAtMs;
     const ended = node.keys.look(key, world.nowMs, cause);
     if (ended) leakedKeys.ended(node, key, ended);
-    const isRepeat = kind === "acquire" && before?.token === token;
-    if (!isRepeat || before.expiresAtMs === wasUntilMs) return;
+    if (!before || before.expiresAtMs === wasUntilMs) return;
+    if (kind === "extend" && before.token !== token)
+      world.violate("terms", `${node.id} extends ${key} of ${before.token} for ${token}`);
+    if (kind !== "acquire" || before.token !== token) return;
     const message = `${node.id} gives ${key} another expiry for a repeated command of ${token}`;
     world.violate("agreement", message);
   }
@@ -124,7 +126,8 @@ function isOvertaken({ from }: Message, attempt: Attempt, node: SimulatedNode): 
 }
 
 /** Returns the word for a command in the history. */
-function nameCommand({ kind, formerToken, swapsBack }: Message): string {
+function nameCommand({ kind, formerToken, swapsBack, isBeat }: Message): string {
+  if (isBeat) return "beat";
   if (formerToken === undefined) return kind;
   return swapsBack ? "swap back" : "swap";
 }

@@ -9,6 +9,7 @@ import type { World } from "../world.ts";
 /** The options with which a lease was requested. */
 export interface Terms {
   readonly ttlMs: number;
+  readonly driftFactor: number;
   readonly autoExtend: boolean;
   /** Whether Redlatch runs the work, as in `using`. */
   readonly runsWork: boolean;
@@ -38,9 +39,9 @@ export class LeaseTerms {
    *
    * @param deadlineMs - That of the lease, by the monotonic clock.
    */
-  mayConfirm({ startedMs, owner }: Attempt, message: Message, deadlineMs: number): boolean {
+  mayConfirm({ startedMs, owner, terms }: Attempt, message: Message, deadlineMs: number): boolean {
     if (owner.lastNoticeMs < startedMs) return false;
-    const validityMs = commandTtlMs(message) * (1 - this.#settings.driftFactor);
+    const validityMs = commandTtlMs(message) * (1 - (terms ?? this.#settings).driftFactor);
     return validityMs <= Math.max(0, deadlineMs - owner.clock.monotonicNowMs()) + 1;
   }
 
@@ -107,6 +108,9 @@ export class LeaseTerms {
     const overdueMs = nowMs - this.#settings.nodeTimeoutMs;
     for (const { sentAtMs } of attempt.underWay.keys()) if (sentAtMs < overdueMs) return;
     const longMs = 3 * (attempt.askedTtlMs ?? this.#settings.ttlMs);
+    // The node has executed the command, but its reply is late.
+    for (const { sentAtMs } of attempt.unanswered.keys())
+      if (sentAtMs < overdueMs && sentAtMs > nowMs - longMs) return;
     const quietSinceMs = Math.max(
       ...attempt.troubles.values(),
       process.lastStillEndMs,

@@ -9,6 +9,7 @@ import type { Chance } from "../random.ts";
 import type { Traits } from "../traits.ts";
 import type { World } from "../world.ts";
 import { Answer } from "./answer.ts";
+import { splitExchange, splitMessage } from "./beats.ts";
 import { CommandReader, type Message, type Purpose } from "./message.ts";
 import type { Scripts } from "./scripts.ts";
 import { ServerWatch } from "./server-watch.ts";
@@ -115,7 +116,7 @@ export class Link implements RedisNode {
       // The published types lack this member.
       const { serverCheck } = options as { readonly serverCheck?: ServerCheck };
       const message = this.#message(command, purpose, fate, answer, serverCheck);
-      this.#wiring.witness.sent(message, this.#node);
+      for (const part of splitMessage(message)) this.#wiring.witness.sent(part, this.#node);
       if (fate.loseRequest) return this.#lose(message, "request", answer);
       const arrivesMs = this.#arrival(world.nowMs + this.#delayMs() + (fate.delayRequestMs ?? 0));
       world.at(arrivesMs, () => this.#node.receive(message));
@@ -170,7 +171,7 @@ export class Link implements RedisNode {
         world.at(replyArrivesMs, () => this.#settle(message, answer, read));
       },
       refused: (error) => {
-        witness.troubled(message, this.#node);
+        for (const part of splitMessage(message)) witness.troubled(part, this.#node);
         world.at(world.nowMs + this.#delayMs(), () => this.#settle(message, answer, () => error));
       },
     };
@@ -220,8 +221,10 @@ export class Link implements RedisNode {
   /** The driver may notice that no answer will come, or not. */
   #lose(message: Message, what: string, answer: Answer): void {
     const { world, witness } = this.#wiring;
-    world.log("net", `loses the ${what}`, message.kind, message.token, this.name);
-    witness.troubled(message, this.#node);
+    for (const part of splitMessage(message)) {
+      world.log("net", `loses the ${what}`, part.kind, part.token, this.name);
+      witness.troubled(part, this.#node);
+    }
     if (!this.#chance.odds(this.#linkSettings.rejects)) return;
     const error = new Error(`read ECONNRESET ${this.name}`);
     world.at(world.nowMs + this.#chance.between(1, 100), () =>
@@ -248,7 +251,8 @@ export class Link implements RedisNode {
         this.#unknown = message.command.slice(2).join();
         this.#unknownMs = this.#wiring.world.nowMs;
       }
-      this.#wiring.witness.answered(message, this.#node, reply);
+      for (const [part, partReply] of splitExchange(message, reply))
+        this.#wiring.witness.answered(part, this.#node, partReply);
       answer.settle(reply);
     });
   }

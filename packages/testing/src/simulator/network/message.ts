@@ -10,6 +10,8 @@ export interface Message {
    * What it does for the keys of a lease. Unlike `kind`, this tells a repair from an acquisition, and knows readers.
    */
   readonly upkeep: Upkeep | undefined;
+  /** Whether a heartbeat has sent it, to extend several leases. */
+  readonly isBeat: boolean;
   /** Whether the core asks the adapter if the server was replaced. */
   readonly readsServer: boolean;
   /** Whether an adapter would refuse it for a while after a restart. */
@@ -45,7 +47,7 @@ export interface Message {
 type ParsedCommand = Pick<Message, "keys" | "fences" | "fence" | "token" | "formerToken">;
 
 /** What a command is for. */
-export type Purpose = ParsedCommand & Pick<Message, "kind" | "swapsBack">;
+export type Purpose = ParsedCommand & Pick<Message, "kind" | "swapsBack" | "isBeat">;
 
 const NO_LOCK = { keys: [], fences: [], fence: undefined, token: "", formerToken: undefined };
 
@@ -60,6 +62,10 @@ export class CommandReader {
   }
 
   read(command: readonly string[]): Purpose {
+    if (isBeat(command, this.#scripts)) {
+      const keys = command.slice(3, 3 + Number(command[2]));
+      return { ...NO_LOCK, kind: "extend", keys, swapsBack: false, isBeat: true };
+    }
     const parsed = parseCommand(command, this.#scripts);
     const { token, formerToken } = parsed;
     // A `restore` is undone by its own script, with the two tokens exchanged.
@@ -70,11 +76,20 @@ export class CommandReader {
         token: formerToken,
         formerToken: token,
         swapsBack: true,
+        isBeat: false,
       };
     if (formerToken !== undefined) this.#formerTokens.set(token, formerToken);
     const kind = this.#scripts.kinds.get(command[1] as string) ?? "other";
-    return { ...parsed, kind, swapsBack: false };
+    return { ...parsed, kind, swapsBack: false, isBeat: false };
   }
+}
+
+/** Only a beat has a TTL and then a value for each key. The other scripts of locks begin with their value. */
+function isBeat(command: readonly string[], { kinds }: Scripts): boolean {
+  if (command[0] !== "EVAL" || kinds.has(command[1] as string)) return false;
+  const count = Number(command[2]);
+  const [ttl = "", ...values] = command.slice(3 + count);
+  return count > 0 && values.length === count && /^\d+$/.test(ttl);
 }
 
 /** Reads the keys and the tokens of a command. */
@@ -103,7 +118,7 @@ function parseCommand(command: readonly string[], { examining }: Scripts): Parse
   };
 }
 
-const withoutOwner = (value: string): string => value.split(":", 1)[0] as string;
+export const withoutOwner = (value: string): string => value.split(":", 1)[0] as string;
 
 /** The options of a script follow its value and its TTL, as pairs of a name and a value. */
 function findOption(options: readonly string[], name: string): string | undefined {

@@ -1,4 +1,5 @@
 import { MemoryNode, type MemoryNodeSnapshot, type NodeReply } from "../../redis/memory-node.ts";
+import { splitExchange } from "../network/beats.ts";
 import type { Message } from "../network/message.ts";
 import type { World } from "../world.ts";
 import { NodeClock } from "./node-clock.ts";
@@ -178,7 +179,8 @@ export class SimulatedNode {
   #execute(message: Message): void {
     this.#witness.beforeChange(message.keys);
     const reply = this.#replyTo(message);
-    this.#witness.executed(this, message, withoutLine(reply));
+    for (const [part, partReply] of splitExchange(message, withoutLine(reply)))
+      this.#witness.executed(this, part, partReply);
     message.executed(reply);
   }
 

@@ -78,6 +78,8 @@ export interface Attempt {
   readonly unknownMs: Map<SimulatedNode, number>;
   /** Nodes that granted after the end, so that they have to be sent a release in the same turn. */
   readonly stragglers: Set<SimulatedNode>;
+  /** Nodes that were sent a beat for its lease, and have granted no extension since. */
+  readonly ungrantedBeats: Set<SimulatedNode>;
   /** Nodes that returned an error. */
   readonly errors: Set<SimulatedNode>;
   /** Nodes that abstained, because they may have forgotten locks. */
@@ -188,6 +190,7 @@ export class Attempts {
       promisedUntilMs: new Map(),
       unknownMs: new Map(),
       stragglers: new Set(),
+      ungrantedBeats: new Set(),
       errors: new Set(),
       abstaining: new Set(),
       isVoteHeldBack: false,
