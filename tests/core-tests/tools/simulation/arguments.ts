@@ -34,6 +34,7 @@ export const USAGE: string = `pnpm simulate [options]: simulates locks and check
   --elections    simulate elections instead of locks
   --shared-locks simulate semaphores and read-write locks instead
   --once         simulate once and forget instead
+  --heartbeats   simulate leases that are extended together instead
   --leader-crashes N  crash N leaders, and print how long nobody led
   --workers N    the number of threads (default: one per core)
   --state FILE   the file for progress and failing seeds (default .cache/simulation.json)`;
@@ -69,6 +70,7 @@ export function parseCommandLine(root: string, args: readonly string[]): Wish {
       elections: { type: "boolean", default: false },
       "shared-locks": { type: "boolean", default: false },
       once: { type: "boolean", default: false },
+      heartbeats: { type: "boolean", default: false },
       "leader-crashes": { type: "string" },
       state: { type: "string" },
     },
@@ -81,7 +83,8 @@ export function parseCommandLine(root: string, args: readonly string[]): Wish {
   }
   const from = whole("from", 0);
   const world =
-    (["elections", "shared-locks", "once"] as const).find((name) => values[name]) ?? "locks";
+    (["elections", "shared-locks", "once", "heartbeats"] as const).find((name) => values[name]) ??
+    "locks";
   return {
     seed: whole("seed", 0),
     from,
