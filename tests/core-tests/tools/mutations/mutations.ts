@@ -4,6 +4,7 @@ import { CLEARING_UP } from "./rules/clearing-up.ts";
 import { ELECTING } from "./rules/electing.ts";
 import { EXTENDING } from "./rules/extending.ts";
 import { FENCING } from "./rules/fencing.ts";
+import { HEARTBEAT } from "./rules/heartbeat.ts";
 import { LOSING } from "./rules/losing.ts";
 import { LOST_KEYS } from "./rules/lost-keys.ts";
 import { RESTART_GUARD } from "./rules/restart-guard.ts";
@@ -19,6 +20,7 @@ export const MUTATIONS: readonly Mutation[] = [
   ...ELECTING,
   ...EXTENDING,
   ...FENCING,
+  ...HEARTBEAT,
   ...LOSING,
   ...LOST_KEYS,
   ...RESTART_GUARD,

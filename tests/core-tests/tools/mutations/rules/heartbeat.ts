@@ -1,0 +1,149 @@
+import type { Fault } from "@redlatch/testing/simulator";
+import type { Mutation } from "../mutation.ts";
+
+/** Four times, the first node hangs, and a moment later both clients stand still. */
+const pauseBesideHungNode = (pauseMs: number): readonly Fault[] =>
+  [700, 1_600, 2_500, 3_400].flatMap((atMs): Fault[] => [
+    { kind: "hang", atMs, node: 0, durationMs: pauseMs + 100 },
+    { kind: "pause", atMs: atMs + 45, client: 0, durationMs: pauseMs },
+    { kind: "pause", atMs: atMs + 45, client: 1, durationMs: pauseMs },
+  ]);
+
+const RULES: readonly Mutation[] = [
+  {
+    // The new deadline is counted from before the beat's commands.
+    name: "a beat counted from its start",
+    violates: ["backing", "exclusion"],
+    where: "Heartbeat.#renew",
+    anchor: "deadlineAfter($from,",
+    replacement: "deadlineAfter(readClocks(this.#host.nodeGroup.clock),",
+  },
+  {
+    // A beat renews its leases only if a quorum has granted it.
+    name: "a majority for a beat",
+    violates: ["renewal", "backing", "exclusion"],
+    where: "Heartbeat.#beat",
+    anchor: '(await $round.until(majorityAnswer)) === "yes"',
+    replacement: "(await $round.until(majorityAnswer)) && $round.tally.granted > 0",
+  },
+  {
+    // A node's grant does not cover the leases that it has denied.
+    name: "a beat that renews no denied lease",
+    violates: ["renewal", "backing", "exclusion"],
+    where: "Heartbeat.#beat",
+    anchor: "$denied.add($lease);",
+    replacement: "",
+  },
+  {
+    // Only its own extension repairs or ends a lease that a node has denied.
+    name: "leaving the heartbeat after a denial",
+    violates: ["renewal"],
+    where: "Heartbeat.#beat",
+    anchor: "$denied.add($lease); this.#dismissToExtend($lease);",
+    replacement: "$denied.add($lease);",
+  },
+  {
+    // After an error or a timeout, each lease extends itself.
+    name: "leaving the heartbeat after a failure",
+    violates: ["renewal"],
+    where: "createSharedExtension",
+    anchor: "$listener.onFailure();",
+    replacement: "",
+  },
+  {
+    // A lease returns to a heartbeat only if every node has granted its own extension.
+    name: "all grants before a lease returns to a heartbeat",
+    violates: ["renewal"],
+    where: "LeaseState.afterAutomaticRenewal",
+    anchor: "$round.tally.granted === $round.nodes",
+    replacement: "true",
+  },
+  {
+    // Nothing wakes a lease in a heartbeat at its deadline.
+    name: "a lease that outlasts the next beat",
+    conditions: { nodes: 1, faults: pauseBesideHungNode(450) },
+    violates: ["deadline"],
+    where: "Heartbeat.#canStay",
+    anchor: "remainingMs($deadline, $now),",
+    replacement: "",
+  },
+  {
+    // A lease leaves before maxHoldMs, so that its own timer ends automatic extension.
+    name: "maxHoldMs in a heartbeat",
+    violates: ["terms"],
+    where: "Heartbeat.#canStay",
+    anchor: ", $extender.limit.remainingMs($now)",
+    replacement: "",
+  },
+  {
+    // A lease joins only a heartbeat whose next beat comes no later than its own check.
+    name: "a first beat that comes in time",
+    violates: ["deadline", "terms"],
+    where: "Heartbeat.suits",
+    anchor: "this.#dueMs <= $dueMs",
+    replacement: "true",
+  },
+  {
+    // A beat gives all its leases one deadline.
+    name: "one driftFactor in a heartbeat",
+    violates: ["terms"],
+    where: "Heartbeat.suits",
+    anchor: "$lease.settings.driftFactor === this.#driftFactor",
+    replacement: "true",
+  },
+  {
+    // A beat gives all its keys one TTL.
+    name: "one TTL in a heartbeat",
+    violates: ["terms"],
+    where: "Heartbeats.add",
+    anchor: "this.#open.get($lease.extender.ttlMs)",
+    replacement: "this.#open.values().next().value",
+  },
+  {
+    // A beat extends only one key of each lease.
+    name: "only locks with one key in a heartbeat",
+    violates: ["backing", "exclusion"],
+    where: "MutexPrimitive.isPlain",
+    anchor: "this.#keys.length === 1",
+    replacement: "true",
+  },
+  {
+    // A lease with `autoExtend: false` expires.
+    name: "only automatic extension in a heartbeat",
+    violates: ["terms"],
+    where: "Extender.isIdle",
+    anchor: "this.isAutomatic &&",
+    replacement: "",
+  },
+  {
+    // A lease leaves while a node has not answered a command that sets or extends its keys.
+    name: "steady keys for a beat",
+    conditions: { nodes: 3, faults: pauseBesideHungNode(180) },
+    violates: ["renewal"],
+    where: "Heartbeat.#canStay",
+    anchor: "&& $lock.claim.keyStates.isSteady",
+    replacement: "",
+  },
+  {
+    // The script extends only keys that contain their lease's value.
+    name: "a beat for the client's own keys only",
+    violates: ["terms"],
+    where: "lua/mutex/extend-many.lua",
+    anchor: "ARGV[$number + 1]",
+    replacement: "redis.call('GET', key) or ''",
+  },
+  {
+    // Behind a proxy, the script may confirm an outdated copy of a key.
+    name: "the MGET of a beat",
+    violates: ["renewal", "backing", "exclusion"],
+    where: "extendOnNode",
+    anchor: "!$holder || replyText($holder) !== $value",
+    replacement: '!$holder && letters[position] !== "y"',
+  },
+];
+
+/** Rules for leases that are extended together. */
+export const HEARTBEAT: readonly Mutation[] = RULES.map((rule) => ({
+  ...rule,
+  world: "heartbeats",
+}));
