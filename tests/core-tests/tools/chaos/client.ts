@@ -4,6 +4,7 @@ import { isRedlockError, type Lease, Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import { Redis } from "ioredis";
 import { Chance } from "../../../../packages/testing/src/simulator/random.ts";
+import { FurtherLocks } from "./further-locks.ts";
 import { type ClientReport, RESOURCES, type Told } from "./messages.ts";
 import {
   connectOverlapDetector,
@@ -43,11 +44,13 @@ const redlock = new Redlock(nodes, {
 // The run makes nodes fail on purpose. Without a listener the core would warn of them on the console, where any output
 // counts as a failure.
 redlock.on("nodeFailed", () => {});
+const furtherLocks = told.auditUrls && new FurtherLocks(redlock, nodes, told, told.auditUrls);
 const detector = earlyDetector ?? (await meetServers());
 
 async function meetServers(): Promise<OverlapDetectorConnection> {
   // A process can only notice the restart of a server that it has known before.
   await redlock.using(`ready-${told.client}`, { waitMs: 30_000, onLost: "return" }, () => {});
+  await furtherLocks?.acquireAll();
   return connectOverlapDetector(told.detectorPort, told.client);
 }
 
@@ -195,10 +198,13 @@ async function work(): Promise<void> {
   while (!detector.stopping && performance.now() < untilMs) await takeTurn();
 }
 
-await Promise.all(Array.from({ length: told.tasks }, work));
+const [further] = await Promise.all([
+  furtherLocks?.hold(() => detector.stopping),
+  Promise.all(Array.from({ length: told.tasks }, work)),
+]);
 await redlock.close();
 for (const connection of connections) connection.disconnect();
 detector.end();
 stalls.stop();
-const report: ClientReport = { ...total, refused, releases, unexpected };
+const report: ClientReport = { ...total, refused, releases, unexpected, further };
 console.log(JSON.stringify(report));

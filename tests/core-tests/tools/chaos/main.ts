@@ -8,6 +8,7 @@ const USAGE = `pnpm chaos [options]: client processes compete on real servers wh
   --minutes M    how long (default 1). Each minute has the next seed
   --seed N       the first seed (or SEED=N). The same seed gives the same plan of faults
   --lost-data    the only server restarts without its data, instead of the usual faults on five servers
+  --heartbeats   each client also holds over 500 further locks, so that it extends its leases together
   --no-restart-guard
                  the clients set restartGuard: false. With --lost-data, expect overlaps`;
 
@@ -22,6 +23,7 @@ export async function main(args: readonly string[]): Promise<number> {
       minutes: { type: "string" },
       seed: { type: "string" },
       "lost-data": { type: "boolean" },
+      heartbeats: { type: "boolean" },
       "no-restart-guard": { type: "boolean" },
       help: { type: "boolean" },
     },
@@ -35,10 +37,11 @@ export async function main(args: readonly string[]): Promise<number> {
   const first = chosenSeed(values.seed);
   const scenario = values["lost-data"] ? "lost-data" : "faults";
   const restartGuard = values["no-restart-guard"] ? false : undefined;
+  const { heartbeats } = values;
   let failed = 0;
   for (let leftS = minutes * 60, seed = first; leftS >= 1; leftS -= RUN_SECONDS, seed++) {
     const seconds = Math.min(leftS, RUN_SECONDS);
-    const report = await runChaos({ seed, seconds, scenario, restartGuard });
+    const report = await runChaos({ seed, seconds, scenario, restartGuard, heartbeats });
     const failures = findFailures(report);
     console.log([summarize(report), ...failures.map((failure) => `✗ ${failure}`), ""].join("\n"));
     if (failures.length > 0) failed++;

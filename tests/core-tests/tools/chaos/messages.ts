@@ -1,6 +1,9 @@
 /** Each call asks for one of these. */
 export const RESOURCES = [["ledger"], ["ledger"], ["stock"], ["ledger", "stock"]];
 
+/** The TTL of most of the locks that a client holds beside these. */
+export const FURTHER_TTL_MS = 4_500;
+
 /** How a client breaks the rules, to check that the run notices it. */
 export type Broken = "no-lease" | "overstays";
 
@@ -27,6 +30,8 @@ export interface Told {
   readonly unstoppableShare: number;
   /** Set if it connects to the servers only when it is told to, and exits after a few calls. */
   readonly newcomer: NewcomerRole | undefined;
+  /** Set if it also holds further locks: where it reads their keys, without its proxies. */
+  readonly auditUrls: readonly string[] | undefined;
   readonly seed: number;
   readonly broken?: Broken | undefined;
   readonly restartGuard?: false | undefined;
@@ -92,4 +97,20 @@ export interface ClientReport {
   readonly overrunMs: number;
   /** Errors that are not documented. */
   readonly unexpected: readonly string[];
+  readonly further: FurtherLocksReport | undefined;
+}
+
+export interface AuditReport {
+  /** How often a lease was compared with a majority of the servers. */
+  readonly checks: number;
+  /** The keys that a majority lacked while their lease was believed in. */
+  readonly unbacked: readonly string[];
+}
+
+/** What has happened to the further locks of a client. */
+export interface FurtherLocksReport extends AuditReport {
+  readonly losses: number;
+  /** The beats that were sent to the first server, and those of them that had a contested lock. */
+  readonly beats: number;
+  readonly contestedBeats: number;
 }

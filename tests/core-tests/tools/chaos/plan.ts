@@ -86,6 +86,10 @@ export function drawPlan(seed: number, size: PlanSize): readonly Step[] {
   return steps.filter(({ endMs }) => endMs <= size.durationMs);
 }
 
+/** Leaves out the faults that begin in the first 6 of every 8 seconds, because beats need all servers to answer. */
+export const addCalmPeriods = (plan: readonly Step[]): readonly Step[] =>
+  plan.filter(({ startMs }) => startMs % 8_000 >= 6_000);
+
 /**
  * Plans restarts of the only server. Most are shorter than the TTL, so that the server forgets leases that are still
  * valid when it is back. Between them, there is time for a pause and for new locks.

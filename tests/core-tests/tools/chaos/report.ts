@@ -1,4 +1,4 @@
-import type { ClientReport } from "./messages.ts";
+import type { ClientReport, FurtherLocksReport } from "./messages.ts";
 import type { Overlap, Stay } from "./occupancy.ts";
 
 /** The results of a run. */
@@ -51,6 +51,7 @@ export function findFailures(report: ChaosReport): string[] {
     ...(unheld > 0
       ? [`${unheld} entries right after a check, with leases that were not held`]
       : []),
+    ...findFurtherFailures(sumFurtherLocks(report)),
     ...orphans.map((key) => `leftover key on ${key}`),
     ...complaints,
     ...clients.flatMap(({ unexpected }) => unexpected),
@@ -64,6 +65,7 @@ export function findFailures(report: ChaosReport): string[] {
 export function summarize(report: ChaosReport): string {
   const { clients, faults } = report;
   const total = Object.values(faults).reduce((a, b) => a + b, 0);
+  const further = sumFurtherLocks(report);
   const longestMs = Math.max(0, ...clients.map(({ longestWaitMs }) => longestWaitMs));
   const overrunMs = Math.max(0, ...clients.map((client) => client.overrunMs));
   return [
@@ -72,7 +74,35 @@ export function summarize(report: ChaosReport): string {
     `refused: ${formatValue(sum(clients.map(({ refused }) => refused)))}; releases: ${formatValue(sum(clients.map(({ releases }) => releases)))}`,
     `longest wait ${ms(longestMs)}, longest excess of a timeout ${ms(overrunMs)}, ${report.late} entries came after their deadline, ${report.outages} outages, ${report.orphans.length} orphan keys`,
     ...(report.newcomers > 0 ? [summarizeLostData(report)] : []),
+    ...(further ? [summarizeFurtherLocks(further)] : []),
   ].join("\n");
+}
+
+/** Undefined if no client has held further locks. */
+function sumFurtherLocks({ clients }: ChaosReport): FurtherLocksReport | undefined {
+  const all = clients.flatMap(({ further }) => further ?? []);
+  if (all.length === 0) return undefined;
+  return all.reduce((a, b) => ({
+    checks: a.checks + b.checks,
+    unbacked: [...a.unbacked, ...b.unbacked],
+    losses: a.losses + b.losses,
+    beats: a.beats + b.beats,
+    contestedBeats: a.contestedBeats + b.contestedBeats,
+  }));
+}
+
+function findFurtherFailures(further: FurtherLocksReport | undefined): string[] {
+  if (!further) return [];
+  return [
+    ...further.unbacked.map((key) => `${key} was believed in while a majority lacked it`),
+    ...(further.beats === 0 ? ["no beat was sent"] : []),
+    ...(further.checks === 0 ? ["no further lock was compared with the servers"] : []),
+  ];
+}
+
+function summarizeFurtherLocks(further: FurtherLocksReport): string {
+  const { beats, contestedBeats, losses, checks, unbacked } = further;
+  return `${beats} beats (${contestedBeats} with a contested lock); further locks: ${losses} lost, ${checks} checks, ${unbacked.length} unbacked`;
 }
 
 function summarizeLostData(report: ChaosReport): string {

@@ -12,9 +12,15 @@ import { LINE_TTL_MS } from "../../../../packages/core/src/lua/scripts.generated
 import { isExcused, listReturnsMs, type Restart } from "./excuses.ts";
 import { type Injected, inject, type Targets, wakeAll } from "./faults.ts";
 import { onMessage } from "./lines.ts";
-import type { Broken, ClientReport, NewcomerRole, Told } from "./messages.ts";
+import {
+  type Broken,
+  type ClientReport,
+  FURTHER_TTL_MS,
+  type NewcomerRole,
+  type Told,
+} from "./messages.ts";
 import { type OverlapDetector, startOverlapDetector } from "./overlap-detector.ts";
-import { drawPlan, drawRestarts } from "./plan.ts";
+import { addCalmPeriods, drawPlan, drawRestarts } from "./plan.ts";
 import type { ChaosReport } from "./report.ts";
 import { injectRestarts, type Newcomer } from "./restarts.ts";
 
@@ -27,6 +33,8 @@ export interface ChaosWish {
   readonly scenario?: keyof typeof SCENARIOS;
   /** Keeps the clients from pausing, and from putting their keys back, after a restart. */
   readonly restartGuard?: false | undefined;
+  /** Has each client hold so many further locks that it extends them by heartbeats. New processes hold none. */
+  readonly heartbeats?: boolean | undefined;
 }
 
 const CLIENTS = 4;
@@ -78,7 +86,12 @@ export async function runChaos(wish: ChaosWish): Promise<ChaosReport> {
   const workers: CrewMember[] = [];
   const addClient = (targets: readonly { url: string }[], newcomer?: NewcomerRole): CrewMember => {
     const urls = targets.map(({ url }) => url);
-    const worker = startClient(wish, workers.length, urls, overlapDetector, newcomer);
+    const auditUrls = wish.heartbeats && !newcomer ? servers.map(({ url }) => url) : undefined;
+    const worker = startClient(wish, workers.length, overlapDetector, {
+      urls,
+      auditUrls,
+      newcomer,
+    });
     workers.push(worker);
     return worker;
   };
@@ -110,7 +123,10 @@ async function injectFaults(wish: ChaosWish, targets: Targets): Promise<Applied>
   const durationMs = wish.seconds * SECOND;
   const size = { servers: targets.servers.length, clients: CLIENTS, durationMs, ttlMs: TTL_MS };
   const plan = wish.broken ? [] : drawPlan(wish.seed, size);
-  return { ...(await inject(plan, targets)), restarts: [] };
+  return {
+    ...(await inject(wish.heartbeats ? addCalmPeriods(plan) : plan, targets)),
+    restarts: [],
+  };
 }
 
 async function loseData(
@@ -144,15 +160,15 @@ interface CrewMember extends Newcomer {
 function startClient(
   wish: ChaosWish,
   client: number,
-  urls: readonly string[],
   detector: OverlapDetector,
-  newcomer: NewcomerRole | undefined,
+  { urls, auditUrls, newcomer }: Pick<Told, "urls" | "auditUrls" | "newcomer">,
 ): CrewMember {
   const { seed, broken, restartGuard } = wish;
   const { stayLimitsMs, waitsMs, unstoppableShare } = chooseScenario(wish);
   const told: Told = {
     client,
     urls,
+    auditUrls,
     detectorPort: detector.port,
     tasks: newcomer ? 1 : TASKS,
     ttlMs: TTL_MS,
@@ -224,7 +240,7 @@ async function keysLeft(servers: readonly RealServer[]): Promise<string[]> {
     );
     return all.flat();
   };
-  const timeoutMs = Math.max(TTL_MS, LINE_TTL_MS) + SECOND;
+  const timeoutMs = Math.max(TTL_MS, FURTHER_TTL_MS, LINE_TTL_MS) + SECOND;
   await pollUntil("no keys", async () => (await look()).length === 0, {
     timeoutMs,
     intervalMs: 50,
