@@ -13,6 +13,7 @@ import { addOutages } from "../../../../packages/testing/src/simulator/faults/dr
 import {
   drawPlan,
   drawWeights,
+  planEndMs,
 } from "../../../../packages/testing/src/simulator/faults/draw-plan.ts";
 import { holdManyLocks, SHARED_RESOURCES, TTL_MS, type Workload } from "./many-locks.ts";
 
@@ -82,11 +83,13 @@ export async function simulateHeartbeats(options: HeartbeatOptions): Promise<Hea
         rejects: chance.pick([0, 0.5, 1]),
       },
     },
-    program(client) {
+    async program(client) {
       const { platform, nodes } = getRedlockState(client.redlock).engine.nodeGroup;
       Object.assign(platform, { maxOwnTimers });
       if (hasProxies) nodes.forEach(keepOutdatedCopies);
-      return holdManyLocks(client, workload);
+      await holdManyLocks(client, workload);
+      // The simulation waits for the end of the last fault, even if that was skipped.
+      while (client.nowMs < planEndMs(faults)) await client.sleep(TTL_MS);
     },
   });
   return { ...selectInvariants(result, INVARIANTS), beats: countBeats(result.history) };
