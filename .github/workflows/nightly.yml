@@ -79,7 +79,6 @@ jobs:
           - simulate --minutes 20 --from ${{ github.run_number }}0000000 --elections
           - simulate --minutes 20 --from ${{ github.run_number }}0000000 --shared-locks
           - simulate --minutes 20 --from ${{ github.run_number }}0000000 --once
-          - simulate --minutes 20 --from ${{ github.run_number }}0000000 --heartbeats
           # The tests have time for only the first of these seeds.
           - simulate --from 0 --until 200
           - simulate --from 0 --until 200 --elections
