@@ -15,7 +15,7 @@ export const EXTENDING: readonly Mutation[] = [
     name: "a deadline that never goes back",
     violates: ["deadline"],
     where: "BaseLease.renew",
-    anchor: "$laterDeadline($before, deadline, $readClocks(this.$nodeGroup.clock));",
+    anchor: "$laterDeadline($before, deadline, $now);",
     replacement: "deadline;",
   },
   {

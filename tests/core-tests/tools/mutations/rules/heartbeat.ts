@@ -63,16 +63,24 @@ const RULES: readonly Mutation[] = [
     name: "a lease that outlasts the next beat",
     conditions: { nodes: 1, faults: pauseBesideHungNode(450) },
     violates: ["deadline"],
-    where: "Heartbeat.#canStay",
-    anchor: "remainingMs($deadline, $now),",
+    where: "Heartbeat.#onDue",
+    anchor: "remainingMs($lease.deadline, $now) <= $untilNextMs",
+    replacement: "false",
+  },
+  {
+    // A beat must not revive a lease whose deadline has passed while the process stood still.
+    name: "no beat after the deadline",
+    violates: ["deadline", "terms", "renewal"],
+    where: "canInclude",
+    anchor: "remainingMs($deadline, $now) > 0 &&",
     replacement: "",
   },
   {
     // A lease leaves before maxHoldMs, so that its own timer ends automatic extension.
     name: "maxHoldMs in a heartbeat",
     violates: ["terms"],
-    where: "Heartbeat.#canStay",
-    anchor: ", $extender.limit.remainingMs($now)",
+    where: "canInclude",
+    anchor: "$extender.limit.remainingMs($now) > $untilNextMs &&",
     replacement: "",
   },
   {
@@ -80,7 +88,7 @@ const RULES: readonly Mutation[] = [
     name: "a first beat that comes in time",
     violates: ["deadline", "terms"],
     where: "Heartbeat.suits",
-    anchor: "this.#dueMs <= $dueMs",
+    anchor: "this.#dueMs <= $dueMs + ROUNDING_MS",
     replacement: "true",
   },
   {
@@ -120,7 +128,7 @@ const RULES: readonly Mutation[] = [
     name: "steady keys for a beat",
     conditions: { nodes: 3, faults: pauseBesideHungNode(180) },
     violates: ["renewal"],
-    where: "Heartbeat.#canStay",
+    where: "canInclude",
     anchor: "&& $lock.claim.keyStates.isSteady",
     replacement: "",
   },
