@@ -31,7 +31,7 @@ export interface Extension {
 }
 
 /** A round with which a heartbeat extends many leases. */
-export interface Beat {
+export interface SharedRound {
   readonly round: Round;
   readonly ttlMs: number;
   /** By the monotonic clock. */
@@ -52,7 +52,10 @@ export class ExtensionRounds {
   #sentMs = 0;
   /** The last round, until it is decided. */
   #undecided: Round | undefined;
-  /** Why the last round has failed, and when the first one in that series of failures was sent. */
+  /**
+   * Why the last round has failed, and when the first one in that series of failures was sent. Manual extensions and
+   * confirmations count, too, but beats do not.
+   */
   #failure: { readonly error: RedlockError; readonly sinceMs: number } | undefined;
   /** The shortest time that a renewal has taken, or the age of the keys when the lease began, in whole milliseconds. */
   #fastestMs: number;
@@ -67,6 +70,12 @@ export class ExtensionRounds {
 
   get isRunning(): boolean {
     return this.#running > 0;
+  }
+
+  /** Whether the nodes have ever answered this lease within their timeout. */
+  get areNodesFast(): boolean {
+    const { nodeGroup, settings } = this.#lease;
+    return this.#fastestMs < roundTimeoutMs(nodeGroup.nodes, settings);
   }
 
   /** Why the last extension has failed, or has no answer yet. */
@@ -98,7 +107,7 @@ export class ExtensionRounds {
   }
 
   /** Counts a beat as the extension in flight, so that the lease waits for its answers as it would for its own. */
-  beginBeat({ round, ttlMs, sentMs, decided }: Beat): void {
+  beginShared({ round, ttlMs, sentMs, decided }: SharedRound): void {
     const { keyStates } = this.#lease.lock.claim;
     keyStates.noteTtl(ttlMs, sentMs);
     keyStates.beginExtension(round);
@@ -108,7 +117,7 @@ export class ExtensionRounds {
     this.#undecided = round;
   }
 
-  endBeat({ round, decided }: Beat): void {
+  endShared({ round, decided }: SharedRound): void {
     this.#running--;
     if (this.#last === decided) this.#last = undefined;
     if (this.#undecided === round) this.#undecided = undefined;
@@ -130,10 +139,9 @@ export class ExtensionRounds {
     return { callStartMs: this.#findSeriesStartMs(calledMs) };
   }
 
-  /** If the nodes have never answered this lease within their timeout, repeating a round that short would not help. */
+  /** If the nodes are slower than their timeout, repeating a round that short would not help. */
   chooseAutomaticOvertime(): Overtime {
-    const { nodeGroup, settings } = this.#lease;
-    return this.#fastestMs < roundTimeoutMs(nodeGroup.nodes, settings) ? REPEATED : {};
+    return this.areNodesFast ? REPEATED : {};
   }
 
   async #runAfter<Value>(

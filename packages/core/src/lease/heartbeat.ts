@@ -1,13 +1,11 @@
-import { isComplete, majorityAnswer } from "../base/tally.ts";
+import type { Settings } from "../base/settings.ts";
 import { deadlineAfter, laterBy, remainingMs } from "../base/validity.ts";
-import type { VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
-import { createSharedExtension } from "../quorum/shared-extension.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import { BLOCKED_MS, type SharedTimer } from "../runtime/shared-timer.ts";
 import type { BaseLease } from "./base-lease.ts";
+import { runBeat } from "./beat.ts";
 import { EXTEND_AT } from "./extension-plan.ts";
-import type { Beat } from "./extension-rounds.ts";
 
 /** The server runs nothing else during a script, and this many keys take it about half a millisecond. */
 const MOST_LEASES = 100;
@@ -21,13 +19,16 @@ const SLOTS = 4;
 /** Timers and the wall clock count whole milliseconds, so a time can be this much earlier than it was planned. */
 const ROUNDING_MS = 2;
 
+/** The options that decide the deadline and the timeouts of a beat, and in which its leases therefore agree. */
+const SHARED_OPTIONS = ["driftFactor", "nodeTimeoutMs", "ttlMs"] as const;
+
 /** What the heartbeats of one Redlock share. */
 export interface HeartbeatHost {
   readonly nodeGroup: NodeGroup;
   readonly timer: SharedTimer;
   /** Whether there may be beats now. */
   readonly isOn: boolean;
-  turnOff(): void;
+  turnOff(forMs: number): void;
   /** Called when a heartbeat gets room for another lease, or has none any more because it is full or has ended. */
   noteRoom(heartbeat: Heartbeat): void;
 }
@@ -35,12 +36,13 @@ export interface HeartbeatHost {
 /**
  * Extends up to 100 leases of one TTL with one timer and one round, a **beat**, which gives them one deadline.
  *
- * It knows only success. A lease that a node has not extended, or that cannot wait for another beat, is dismissed: it gets its
- * own timer back and extends itself. So a heartbeat never loses or repairs a lease.
+ * It only renews leases, and never loses or repairs one. A lease that a node has not extended, or that cannot wait for
+ * the next beat, is dismissed: it gets its own timer back and extends itself.
  */
 export class Heartbeat {
   readonly ttlMs: number;
-  readonly #driftFactor: number;
+  /** Not all settings of the first lease, whose signal would stay in memory. */
+  readonly #options: Pick<Settings, (typeof SHARED_OPTIONS)[number]>;
   readonly #host: HeartbeatHost;
   readonly #leases = new Set<BaseLease>();
   /** When the next beat is due, by the monotonic clock. */
@@ -49,8 +51,9 @@ export class Heartbeat {
 
   /** Plans the first beat for `lease`, which the caller adds next. */
   constructor(host: HeartbeatHost, lease: BaseLease, dueMs: number) {
+    const { driftFactor, nodeTimeoutMs, ttlMs } = lease.settings;
     this.ttlMs = lease.extender.ttlMs;
-    this.#driftFactor = lease.settings.driftFactor;
+    this.#options = { driftFactor, nodeTimeoutMs, ttlMs };
     this.#host = host;
     this.#schedule(this.#roundToSlot(dueMs));
   }
@@ -59,9 +62,10 @@ export class Heartbeat {
     return this.#leases.size > 0 && this.#leases.size < MOST_LEASES;
   }
 
-  /** Whether the next beat comes no later than `dueMs`, when the lease would wake by itself. */
-  suits(lease: BaseLease, dueMs: number): boolean {
-    return this.#dueMs <= dueMs + ROUNDING_MS && lease.settings.driftFactor === this.#driftFactor;
+  /** @param dueMs - When the lease would wake by itself. The next beat must not come later. */
+  suits({ settings }: BaseLease, dueMs: number): boolean {
+    const isInTime = this.#dueMs <= dueMs + ROUNDING_MS;
+    return isInTime && SHARED_OPTIONS.every((name) => settings[name] === this.#options[name]);
   }
 
   /** Takes the place of a lease's timer. The lease leaves when it cancels that, as it does before each change. */
@@ -96,63 +100,51 @@ export class Heartbeat {
     const isUseful = isOn && this.#leases.size > 1;
     for (const lease of this.#leases) {
       if (isUseful && canInclude(lease, now, untilNextMs)) continue;
-      // The next turn of a process that blocks may come too late for a timer.
+      this.#dismiss(lease);
+      // The next turn of a process that blocks may come too late for its timer.
       if (hasBlocked) lease.check();
-      else lease.schedule();
     }
     if (this.#leases.size > 0) this.#beat([...this.#leases], now);
     // After a late beat, a deadline may come before the next one. The beat still keeps the keys alive at once, while
     // thousands of separate extensions could take seconds.
     for (const lease of this.#leases)
-      if (remainingMs(lease.deadline, now) <= untilNextMs) lease.schedule();
+      if (remainingMs(lease.deadline, now) <= untilNextMs) this.#dismiss(lease);
   }
 
-  async #beat(leases: readonly BaseLease[], from: Instant): Promise<void> {
+  #beat(leases: readonly BaseLease[], from: Instant): void {
     const { ttlMs } = this;
-    const claims = leases.map(({ lock }) => lock.claim);
-    const denied = new Set<BaseLease>();
-    const round = createSharedExtension(claims, ttlMs, {
-      onDenial: (position) => {
-        const lease = leases[position] as BaseLease;
-        denied.add(lease);
-        this.#dismissToExtend(lease);
-      },
-      onFailure: () => {
-        for (const lease of leases) this.#dismissToExtend(lease);
-      },
-      onUnsupported: () => this.#host.turnOff(),
-    });
-    const { promise: decided, resolve } = Promise.withResolvers<void>();
-    const beat: Beat = { round, ttlMs, sentMs: from.monotonicMs, decided };
-    for (const { extender } of leases) extender.rounds.beginBeat(beat);
-    round.onDecision(isComplete, () => {
-      for (const { keyStates } of claims) keyStates.endExtension(round);
-    });
-    round.send();
-
-    if ((await round.until(majorityAnswer)) === "yes") {
-      const extended = leases.filter((lease) => !denied.has(lease));
-      this.#renew(extended, from, round.votesByNode);
-    }
-    for (const { extender } of leases) extender.rounds.endBeat(beat);
-    resolve();
-  }
-
-  /** Also renews the leases that have left during the beat, but those plan their next extension themselves. */
-  #renew(leases: readonly BaseLease[], from: Instant, votes: Readonly<VotesByNode>): void {
-    const deadline = deadlineAfter(from, this.ttlMs, this.#driftFactor);
     const dueAt = laterBy(from, this.#intervalMs);
-    const now = readClocks(this.#host.nodeGroup.clock);
-    for (const lease of leases) {
-      lease.renew(deadline, votes, now);
-      if (this.#leases.has(lease)) lease.extender.plan.planAt(dueAt);
-    }
+    // A lease that has left during the beat plans its next extension itself.
+    runBeat(leases, {
+      ttlMs,
+      from,
+      deadline: deadlineAfter(from, ttlMs, this.#options.driftFactor),
+      onRenewal: (lease) => {
+        if (this.#leases.has(lease)) lease.extender.plan.planAt(dueAt);
+      },
+      onDenial: (lease) => this.#dismissAfter("answer", lease),
+      onFailure: ({ reason }) => {
+        const end = reason === "timeout" ? "timeout" : "answer";
+        for (const lease of leases) this.#dismissAfter(end, lease);
+      },
+      onUnsuitable: (forMs) => this.#host.turnOff(forMs),
+    });
   }
 
-  /** The lease's own extension finds out what is wrong, and reports or repairs it. */
-  #dismissToExtend(lease: BaseLease): void {
+  /**
+   * After a denial or an error, the lease's own extension finds out at once what is wrong. A timeout counts as that
+   * extension, so that the later ones come at their usual times, for which the adapter has a new connection.
+   */
+  #dismissAfter(end: "answer" | "timeout", lease: BaseLease): void {
     if (!this.#leases.has(lease)) return;
-    lease.extender.plan.planAt(readClocks(this.#host.nodeGroup.clock));
+    const { plan } = lease.extender;
+    if (end === "timeout") plan.planRetry(this.ttlMs);
+    else plan.planAt(readClocks(lease.nodeGroup.clock));
+    this.#dismiss(lease);
+  }
+
+  /** Gives a lease its own timer back, which removes it from `#leases`. */
+  #dismiss(lease: BaseLease): void {
     lease.schedule();
   }
 

@@ -12,25 +12,28 @@ export class Heartbeats implements HeartbeatHost {
   readonly #leaseCount: WaitGroup;
   /** The heartbeats that have room, by their TTL. Only their timers and leases refer to the others. */
   readonly #open = new Map<number, Set<Heartbeat>>();
-  #isSupported: boolean;
+  /** By the monotonic clock. */
+  #offUntilMs: number;
 
   constructor(nodeGroup: NodeGroup, timer: SharedTimer, leaseCount: WaitGroup) {
     this.nodeGroup = nodeGroup;
     this.timer = timer;
     this.#leaseCount = leaseCount;
-    this.#isSupported = !nodeGroup.nodes.some(isCluster);
+    this.#offUntilMs = nodeGroup.nodes.some(isCluster) ? Infinity : -Infinity;
   }
 
   get isOn(): boolean {
-    const { platform, background, nodes } = this.nodeGroup;
+    const { platform, background, clock, nodes } = this.nodeGroup;
     if (!sharesTimer(platform, this.#leaseCount.size)) return false;
-    return this.#isSupported && !background.isClosed && nodes.every(({ ordered }) => ordered);
+    if (background.isClosed || clock.monotonicMs() < this.#offUntilMs) return false;
+    return nodes.every(({ ordered }) => ordered);
   }
 
   /** Whether a heartbeat can extend this kind of lease now. */
   accepts({ lock: { claim }, extender }: BaseLease): boolean {
     const isPlain = claim.primitive.isPlain === true && claim.fence === undefined;
-    return this.isOn && isPlain && extender.isIdle;
+    // A beat gets only the timeouts of its nodes.
+    return this.isOn && isPlain && extender.isIdle && extender.rounds.areNodesFast;
   }
 
   /** Leaves the extensions of an accepted lease to a heartbeat. */
@@ -43,9 +46,9 @@ export class Heartbeats implements HeartbeatHost {
     (heartbeat ?? new Heartbeat(this, lease, dueMs)).add(lease);
   }
 
-  /** Each lease extends itself again from its next beat on, for as long as the Redlock lives. */
-  turnOff(): void {
-    this.#isSupported = false;
+  /** Each lease extends itself again from its next beat on. */
+  turnOff(forMs: number): void {
+    this.#offUntilMs = Math.max(this.#offUntilMs, this.nodeGroup.clock.monotonicMs() + forMs);
   }
 
   noteRoom(heartbeat: Heartbeat): void {

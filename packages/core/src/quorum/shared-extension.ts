@@ -1,35 +1,39 @@
 import {
   isCommandForbidden,
   isCrossSlot,
-  isMoved,
   isNotSent,
-  isUnsupported,
+  isUnknownCommand,
 } from "../base/error-kinds.ts";
-import type { Command, RedisNode } from "../base/redis-node.ts";
+import type { RedisNode } from "../base/redis-node.ts";
+import type { FailedVote } from "../base/vote.ts";
 import { MUTEX_EXTEND_MANY } from "../lua/scripts.generated.ts";
 import { findAnswerLog, nextSerial } from "../nodes/answer-log.ts";
 import type { CommandOptions } from "../nodes/command-options.ts";
-import { readVote, replyText, sendCommand, skippedVote } from "../nodes/run-script.ts";
+import { readVote, replyText, sendCommand, sendScript, skippedVote } from "../nodes/run-script.ts";
 import type { Claim } from "./claim.ts";
 import { REPEATED } from "./overtime.ts";
 import { createRound } from "./send-round.ts";
 import type { TimedRound } from "./timed-round.ts";
 
-/** Hears what a node has not done. */
-interface Listener {
-  /** A node lacks the key of the claim at this position, or has not extended it. */
-  onDenial(position: number): void;
+/** How long a node that looks like a proxy is taken for one. A failover between two commands looks the same. */
+const PROXY_MS = 300_000;
+
+/** Hears of the nodes that extend no claim. */
+export interface FailureListener {
   /** A node has given no usable answer in time. */
-  onFailure(): void;
-  /** A node will never extend several claims at once. */
-  onUnsupported(): void;
+  onFailure(vote: FailedVote): void;
+  /** A node cannot extend several claims at once, for this long. */
+  onUnsuitable(forMs: number): void;
+}
+
+interface Listener extends FailureListener {
+  /** The node at `index` lacks the key of the claim at `position`, or has not extended it. */
+  onDenial(position: number, index: number): void;
 }
 
 /**
  * Creates a round that extends the plain keys of several claims, with one script for each node. A node's grant covers
- * all claims except those whose denials the listener has heard before it.
- *
- * An error does not count against a node, which may well extend the claims one by one.
+ * all claims except those whose denials the listener has heard before it. The claims must have the same timeouts.
  */
 export function createSharedExtension(
   claims: readonly Claim[],
@@ -46,29 +50,31 @@ export function createSharedExtension(
     async send(node, index, onVote, options) {
       try {
         const results = await extendOnNode(node, claims, ttlMs, options);
-        if (results.includes("elsewhere")) listener.onUnsupported();
+        if (results.includes("contradictory")) listener.onUnsuitable(PROXY_MS);
         const readMs = nodeGroup.clock.monotonicMs();
         claims.forEach((claim, position) => {
           if (results[position] === "extended") claim.noteGrant(index, sentMs, ttlMs, readMs);
-          else listener.onDenial(position);
+          else listener.onDenial(position, index);
         });
-        onVote(readVote(node, 1));
+        const grant = readVote(node, 1);
+        onVote(grant);
       } catch (error) {
-        if (isPermanent(error)) listener.onUnsupported();
+        if (isPermanent(error)) listener.onUnsuitable(Infinity);
+        // This vote does not count against the node, which may well extend the claims one by one.
         onVote(skippedVote(node));
       }
     },
-    onVote({ outcome }, index) {
-      if (outcome !== "failed") return;
+    onVote(vote, index) {
+      if (vote.outcome !== "failed") return;
       // The node may reconnect to another server.
       for (const { keyStates } of claims) keyStates.noteSeparate(index, false);
-      listener.onFailure();
+      listener.onFailure(vote);
     },
   });
 }
 
-/** What has become of a key. It is `elsewhere` if the node has it, but not on the server that has run the script. */
-type Result = "extended" | "denied" | "elsewhere";
+/** What has become of a key. It is `contradictory` if only one of the two commands has found it. */
+type Result = "extended" | "denied" | "contradictory";
 
 async function extendOnNode(
   node: RedisNode,
@@ -78,12 +84,11 @@ async function extendOnNode(
 ): Promise<readonly Result[]> {
   const keys = claims.map(({ primitive }) => primitive.key);
   const values = claims.map(({ value }) => value);
-  // With the text, because a command that is sent again for its script could arrive after a release.
-  const script: Command = ["EVAL", MUTEX_EXTEND_MANY.lua, `${keys.length}`, ...keys];
-  script.push(`${ttlMs}`, ...values);
+  const command = { script: MUTEX_EXTEND_MANY, keys, args: [`${ttlMs}`, ...values] };
   const serial = nextSerial();
   const [reply, holders] = await Promise.all([
-    sendCommand(node, script, options),
+    // A command that is sent again for its text could arrive after a release.
+    sendScript(node, command, "text", options),
     // A proxy sends the script to the server of its first key, where the others may be outdated copies. It splits an
     // MGET by key, and so shows what other clients see.
     sendCommand(node, ["MGET", ...keys], options),
@@ -92,8 +97,10 @@ async function extendOnNode(
   const letters = replyText(reply);
   return values.map((value, position) => {
     const holder = (holders as readonly unknown[])[position];
-    if (!holder || replyText(holder) !== value) return "denied";
-    return letters[position] === "y" ? "extended" : "elsewhere";
+    const isExtended = letters[position] === "y";
+    const isOurs = Boolean(holder) && replyText(holder) === value;
+    if (isExtended !== isOurs) return "contradictory";
+    return isExtended ? "extended" : "denied";
   });
 }
 
@@ -101,5 +108,5 @@ async function extendOnNode(
 function isPermanent(error: unknown): boolean {
   // Such an error may quote why a connection has failed.
   if (isNotSent(error)) return false;
-  return isCommandForbidden(error) || isUnsupported(error) || isCrossSlot(error) || isMoved(error);
+  return isCommandForbidden(error) || isUnknownCommand(error) || isCrossSlot(error);
 }

@@ -134,7 +134,8 @@ export function unread() {
     await new Promise<void>((resolve) => answers.push(resolve));
     return reply;
   };
-  return { fault, read: () => answers.splice(0).forEach((answer) => void answer()) };
+  const read = (count = Infinity) => answers.splice(0, count).forEach((answer) => void answer());
+  return { fault, read };
 }
 
 export const pause = (clock: Clock, ms: number): Promise<void> =>

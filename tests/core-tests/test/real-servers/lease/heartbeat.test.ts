@@ -72,20 +72,27 @@ it.each([
   expect([countHeld(leases), errors]).toEqual([LEASES, []]);
 });
 
-it("an ACL without MGET causes no warning, failed node or loss, and only the first beats are refused", async () => {
-  await using pool = await startServers(1);
-  const server = pool.servers[0]!;
-  await server.command("ACL", "SETUSER", "app", "on", ">secret", "~*", "&*", "+@all", "-mget");
-  const warn = vi.spyOn(console, "warn");
-  onTestFinished(() => warn.mockRestore());
-  const node = connectIoredis(`redis://app:secret@${server.host}:${server.port}`);
-  const { leases, errors, untilExtended } = await holdMany([node]);
-  expect(String(await server.command("ACL", "LOG"))).toContain("mget");
-  await server.command("ACL", "LOG", "RESET");
-  await untilExtended(2);
-  expect(await server.command("ACL", "LOG")).toEqual([]);
-  expect([countHeld(leases), errors, warn.mock.calls]).toEqual([LEASES, [], []]);
-});
+it.each([
+  ["app", ">secret", "app:secret@"],
+  ["default", "nopass", ""],
+])(
+  "an ACL without MGET for the user %s refuses only the first beats, and does no other harm",
+  async (user, password, login) => {
+    await using pool = await startServers(1);
+    const server = pool.servers[0]!;
+    await server.command("ACL", "SETUSER", user, "on", password, "~*", "&*", "+@all", "-mget");
+    const warn = vi.spyOn(console, "warn");
+    onTestFinished(() => warn.mockRestore());
+    const node = connectIoredis(`redis://${login}${server.host}:${server.port}`);
+    const { leases, errors, untilExtended } = await holdMany([node]);
+    expect(String(await server.command("ACL", "LOG"))).toContain("mget");
+    await server.command("ACL", "LOG", "RESET");
+    await untilExtended(2);
+    expect(await server.command("ACL", "LOG")).toEqual([]);
+    expect([countHeld(leases), errors, warn.mock.calls]).toEqual([LEASES, [], []]);
+    expect(node.ordered).toBe(true);
+  },
+);
 
 it("behind a twemproxy that nobody has declared, all locks stay on their own shards", async () => {
   await using pool = await startServers(2);

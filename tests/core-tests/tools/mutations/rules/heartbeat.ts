@@ -14,40 +14,49 @@ const RULES: readonly Mutation[] = [
     // The new deadline is counted from before the beat's commands.
     name: "a beat counted from its start",
     violates: ["backing", "exclusion"],
-    where: "Heartbeat.#renew",
-    anchor: "deadlineAfter($from,",
-    replacement: "deadlineAfter(readClocks(this.#host.nodeGroup.clock),",
+    where: "runBeat",
+    anchor: "$lease.renew($deadline,",
+    replacement:
+      "$lease.renew({ monotonicMs: $deadline.monotonicMs + now.monotonicMs - from.monotonicMs, wallMs: $deadline.wallMs + now.wallMs - from.wallMs },",
   },
   {
     // A beat renews its leases only if a quorum has granted it.
     name: "a majority for a beat",
     violates: ["renewal", "backing", "exclusion"],
-    where: "Heartbeat.#beat",
-    anchor: '(await $round.until(majorityAnswer)) === "yes"',
-    replacement: "(await $round.until(majorityAnswer)) && $round.tally.granted > 0",
+    where: "runBeat",
+    anchor: '$majority === "yes"',
+    replacement: "round.tally.granted > 0",
   },
   {
     // A node's grant does not cover the leases that it has denied.
     name: "a beat that renews no denied lease",
     violates: ["renewal", "backing", "exclusion"],
-    where: "Heartbeat.#beat",
-    anchor: "$denied.add($lease);",
-    replacement: "",
+    where: "runBeat",
+    anchor: "$denials.get($lease)",
+    replacement: "undefined",
+  },
+  {
+    // A lease that a node has denied needs a quorum of the other nodes.
+    name: "a majority without the nodes that have denied a beat",
+    violates: ["renewal", "backing", "exclusion"],
+    where: "renewDespiteDenials",
+    anchor: "$tally.granted - $deniers.size",
+    replacement: "$tally.granted",
   },
   {
     // Only its own extension repairs or ends a lease that a node has denied.
     name: "leaving the heartbeat after a denial",
     violates: ["renewal"],
-    where: "Heartbeat.#beat",
-    anchor: "$denied.add($lease); this.#dismissToExtend($lease);",
-    replacement: "$denied.add($lease);",
+    where: "runBeat",
+    anchor: "$request.onDenial($lease);",
+    replacement: "",
   },
   {
     // After an error or a timeout, each lease extends itself.
     name: "leaving the heartbeat after a failure",
     violates: ["renewal"],
     where: "createSharedExtension",
-    anchor: "$listener.onFailure();",
+    anchor: "$listener.onFailure($vote);",
     replacement: "",
   },
   {
@@ -66,14 +75,6 @@ const RULES: readonly Mutation[] = [
     where: "Heartbeat.#onDue",
     anchor: "remainingMs($lease.deadline, $now) <= $untilNextMs",
     replacement: "false",
-  },
-  {
-    // A beat must not revive a lease whose deadline has passed while the process stood still.
-    name: "no beat after the deadline",
-    violates: ["deadline", "terms", "renewal"],
-    where: "canInclude",
-    anchor: "remainingMs($deadline, $now) > 0 &&",
-    replacement: "",
   },
   {
     // A lease leaves before maxHoldMs, so that its own timer ends automatic extension.
@@ -96,8 +97,8 @@ const RULES: readonly Mutation[] = [
     name: "one driftFactor in a heartbeat",
     violates: ["terms"],
     where: "Heartbeat.suits",
-    anchor: "$lease.settings.driftFactor === this.#driftFactor",
-    replacement: "true",
+    anchor: "$settings[$name] === this.#options[$name]",
+    replacement: '$name === "driftFactor" || $settings[$name] === this.#options[$name]',
   },
   {
     // A beat gives all its keys one TTL.
@@ -145,8 +146,8 @@ const RULES: readonly Mutation[] = [
     name: "the MGET of a beat",
     violates: ["renewal", "backing", "exclusion"],
     where: "extendOnNode",
-    anchor: "!$holder || replyText($holder) !== $value",
-    replacement: '!$holder && letters[position] !== "y"',
+    anchor: "$isExtended !== $isOurs",
+    replacement: "false",
   },
 ];
 

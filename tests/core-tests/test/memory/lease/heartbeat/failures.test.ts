@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { afterMicrotasks } from "../../microtasks.ts";
 import {
   type Fault,
   first,
@@ -72,25 +73,53 @@ it.each([
   ["fails", refused],
   ["is not sent", reject(notSent("cannot connect: NOPERM"))],
   ["meets a loading server", reject(new Error("LOADING Redis is loading the dataset"))],
-  ["gets no answer", lost],
+  ["lacks its replicas", reject(new Error("cannot wait: OOM command not allowed"))],
   ["gets a meaningless answer", () => null],
-])(
-  "after a beat that %s, leases extend themselves within a timeout and join again",
-  async (_, fault) => {
-    const { setup, redlock, leases } = await startBeating();
-    heard(redlock, "nodeFailed");
-    setup.node(0).fault = only("beat", first(1, fault));
-    await untilBeat(setup);
-    expectBacked(setup, leases);
-    await setup.clock.advance(500);
-    expect(setup.sent("extend")).toHaveLength(3);
-    expect(leases[0].remainingMs()).toBeGreaterThan(9_000);
-    await setup.clock.advance(2 * INTERVAL_MS);
-    expect(setup.sent("extend")).toHaveLength(3);
-    expect(setup.sent("beat")).toHaveLength(3);
-    await releaseAll(setup, leases);
-  },
-);
+])("after a beat that %s, leases extend themselves at once and join again", async (_, fault) => {
+  const { setup, redlock, leases } = await startBeating();
+  heard(redlock, "nodeFailed");
+  setup.node(0).fault = only("beat", first(1, fault));
+  await untilBeat(setup);
+  expectBacked(setup, leases);
+  await setup.clock.advance(0);
+  expect(setup.sent("extend")).toHaveLength(3);
+  expect(leases[0].remainingMs()).toBeGreaterThan(9_000);
+  await setup.clock.advance(2 * INTERVAL_MS);
+  expect(setup.sent("extend")).toHaveLength(3);
+  expect(setup.sent("beat")).toHaveLength(3);
+  await releaseAll(setup, leases);
+});
+
+it("a silent beat counts as an extension, so the next one comes a tenth of the TTL after its timeout", async () => {
+  const { setup, redlock, leases } = await startBeating();
+  heard(redlock, "nodeFailed");
+  setup.node(0).fault = only("beat", first(1, lost));
+  await untilBeat(setup);
+  await setup.clock.advance(1_499);
+  expect(setup.sent("extend")).toEqual([]);
+  await setup.clock.advance(2);
+  expect(setup.sent("extend")).toHaveLength(3);
+  await releaseAll(setup, leases);
+});
+
+it("leases that one node of three has lost outlast a block that begins just after their beat is sent", async () => {
+  const { setup, leases } = await startBeating(3);
+  const sockets = [unread(), unread(), unread()];
+  for (const [index, { fault }] of sockets.entries()) setup.node(index).fault = fault;
+  setup.node(0).memory.flush();
+  await untilBeat(setup);
+  block(setup, 7_000);
+  // Only the answers to the beat are read.
+  for (const { read } of sockets) {
+    read(2);
+    await new Promise<void>((resolve) => afterMicrotasks(50, resolve));
+  }
+  expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
+  for (const node of setup.nodes) node.fault = undefined;
+  for (const { read } of sockets) read();
+  await releaseAll(setup, leases);
+  await setup.clock.advance(1_000);
+});
 
 it("a silent node is reported at its timeout, and its leases are lost at their deadline", async () => {
   const { setup, redlock, leases } = await startBeating();
@@ -175,12 +204,15 @@ it("a lease is lost if a proxy has moved its key, although the script still find
   await releaseAll(setup, leases);
 });
 
-it("beats end for good if a proxy runs the script on another server than that of a key", async () => {
+it("beats stop for five minutes if a proxy runs the script on another server than that of a key", async () => {
   const { setup, leases } = await startBeating();
   setup.node(0).fault = only("beat", () => "nnn");
   await setup.clock.advance(10 * INTERVAL_MS);
   expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([1, 30]);
   expectBacked(setup, leases);
+  setup.node(0).fault = undefined;
+  await setup.clock.advance(300_000);
+  expect(setup.sent("beat").length).toBeGreaterThan(1);
   await releaseAll(setup, leases);
 });
 

@@ -95,7 +95,7 @@ it("a lease that is granted late joins no heartbeat whose next beat comes after 
   await releaseAll(setup, [...leases, late]);
 });
 
-it.each<[RedlockOptions]>([[{ ttlMs: 6_000 }], [{ driftFactor: 0.2 }]])(
+it.each<[RedlockOptions]>([[{ ttlMs: 6_000 }], [{ driftFactor: 0.2 }], [{ nodeTimeoutMs: 5_000 }]])(
   "leases with %j have another heartbeat and their own deadline",
   async (options) => {
     const { setup, redlock, leases } = await startBeating();
@@ -112,6 +112,19 @@ it.each<[RedlockOptions]>([[{ ttlMs: 6_000 }], [{ driftFactor: 0.2 }]])(
     await releaseAll(setup, [...leases, ...others]);
   },
 );
+
+it("leases on a node that is slower than its timeout extend themselves, and do not report it", async () => {
+  const setup = createOrderedSetup();
+  setup.node(0).fault = slowReply(setup.clock, 600);
+  const redlock = createBeatingRedlock(setup);
+  heard(redlock, "nodeFailed");
+  const leases = await acquireMany(setup, redlock, 3);
+  const failures = heard(redlock, "nodeFailed");
+  await setup.clock.advance(5 * INTERVAL_MS);
+  expect([setup.sent("beat"), failures]).toEqual([[], []]);
+  setup.node(0).fault = undefined;
+  await releaseAll(setup, leases);
+});
 
 it("a lease that is alone with its TTL extends itself", async () => {
   const setup = createOrderedSetup();
