@@ -4,7 +4,8 @@ import { HiddenField } from "./hidden-field.ts";
  * Public properties with a getter and a setter, which `console.log` and the report of an uncaught error do not call.
  * JSON, copies and comparisons see normal properties.
  *
- * All owners share these functions. With the core's `hideFromLogs` each gets its own, which makes it a slow object.
+ * All owners share these functions. With the core's `hideFromLogs` each gets its own, which makes it a slow object: a
+ * lock of `@redlatch/redlock` then took 40 % more CPU time.
  */
 export class HiddenProperties<Values extends object> {
   readonly #values = new HiddenField<Values>();

@@ -138,6 +138,7 @@ export abstract class Call {
 
     throwIfUnsupported(primitive, settings, failure);
     const createError = createRefusal.bind(undefined, failure);
+    // An attempt that is repeated at once has counted its time above, but leaves no refusal for the queue.
     if (isOutage(failure)) this.#noteOutage(createError, this.#nextResultMs());
     const keepsTurn = turn.noteFailure(createError, isConclusive(failure));
     if (wait.leftMs() === 0) throw createRefusal(failure, primitive.resources, primitive.weight);

@@ -131,7 +131,10 @@ export abstract class BaseLease implements ExtendedLease {
   /** How long until the next check is needed. */
   untilCheckMs(): number {
     const { extender } = this;
-    return Math.max(0, Math.min(this.untilDeadlineMs(), extender.dueMs(), extender.unreadMs()));
+    return Math.max(
+      0,
+      Math.min(this.untilDeadlineMs(), extender.untilDueMs(), extender.unreadMs()),
+    );
   }
 
   /** Cancels the next check, because somebody else looks after the lease until it calls `cancel`. */

@@ -5,7 +5,7 @@ import type { ExtendedLease } from "./extended-lease.ts";
 /** Automatic extension runs after this part of the TTL, which leaves time for several more attempts. */
 export const EXTEND_AT: number = 1 / 3;
 
-/** If too few nodes have answered, it runs again after this part of the TTL. */
+/** If too few nodes have answered, it runs again after this part of the TTL. `LostKeys` uses both parts, too. */
 export const RETRY_AT: number = 1 / 10;
 
 /** The time between extensions has this many slots. Those in one slot run at its start, and so share a wake-up. */
@@ -63,13 +63,14 @@ export class ExtensionPlan {
     this.planAt(roundDown(dueAt, intervalMs / SLOTS));
   }
 
-  /** Plans the next extension after one that has failed. */
+  /** Plans the next extension after one that has not renewed the lease, or was not sent. */
   planRetry(ttlMs: number): void {
     // The extension that asked for a longer TTL may have failed.
     const shorterTtlMs = Math.min(ttlMs, this.#lease.settings.ttlMs);
     this.planAt(laterBy(this.#now(), shorterTtlMs * Math.min(RETRY_AT, this.#extendAt)));
   }
 
+  /** A heartbeat calls this directly, because all its leases get the same time. */
   planAt(dueAt: Instant): void {
     if (this.#phase === "off") return;
     this.#phase = "planned";

@@ -7,7 +7,7 @@ export interface HeldLock {
   readonly owner: string | undefined;
   readonly claim: Claim;
   readonly deadline: Instant;
-  /** When the acquisition began, perhaps in another process. */
+  /** When the acquisition began, perhaps in another process. A task that reuses the keys resets this and `grantedAt`. */
   readonly heldSince: Instant;
   /**
    * When this process got the lock, unless it has restored it. `minHoldMs` counts from here, because a busy process sets

@@ -61,7 +61,7 @@ export class Outages {
     for (const resource of resources) this.#histories.get(resource)?.add(outage);
   }
 
-  /** Notes that an attempt for these resources has found neither, even if it has failed because of the nodes. */
+  /** Notes that an attempt for these resources has met no outage and no pause, even if the nodes have failed it. */
   stopCounting(resources: readonly string[]): void {
     if (this.#histories.size === 0) return;
     for (const resource of resources) {

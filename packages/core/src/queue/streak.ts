@@ -17,7 +17,7 @@ export interface Streak {
   readonly sinceMs: number;
   readonly untilMs: number;
   /** How many more tasks may follow. */
-  readonly successors: number;
+  readonly successorsLeft: number;
 }
 
 /** @param waitingTasks - How many tasks wait behind the first holder. Infinity if no other process is known to wait. */
@@ -28,16 +28,16 @@ export const beginStreak = (
 ): Streak => ({
   sinceMs: nowMs,
   untilMs: nowMs + retryDelayMs * STREAK_DELAYS,
-  successors: waitingTasks * LEASES_PER_TASK,
+  successorsLeft: waitingTasks * LEASES_PER_TASK,
 });
 
 /** Whether another task may follow. */
-export const mayContinue = ({ successors, untilMs }: Streak, now: Instant): boolean =>
-  successors > 0 && now.monotonicMs < untilMs;
+export const mayContinue = ({ successorsLeft, untilMs }: Streak, now: Instant): boolean =>
+  successorsLeft > 0 && now.monotonicMs < untilMs;
 
 /** The streak as the next task sees it. */
-export const continueStreak = ({ sinceMs, untilMs, successors }: Streak): Streak => ({
+export const continueStreak = ({ sinceMs, untilMs, successorsLeft }: Streak): Streak => ({
   sinceMs,
   untilMs,
-  successors: successors - 1,
+  successorsLeft: successorsLeft - 1,
 });
