@@ -1,6 +1,8 @@
 import { isComplete, majorityAnswer } from "../base/tally.ts";
+import { remainingMs } from "../base/validity.ts";
 import type { Round } from "../quorum/round.ts";
 import { createSharedExtension, type FailureListener } from "../quorum/shared-extension.ts";
+import type { TimedRound } from "../quorum/timed-round.ts";
 import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { BaseLease } from "./base-lease.ts";
 import type { SharedRound } from "./extension-rounds.ts";
@@ -16,25 +18,19 @@ interface BeatRequest extends FailureListener {
   onRenewal(lease: BaseLease): void;
 }
 
+/** By lease: the indices of the nodes that have denied it. */
+type Denials = Map<BaseLease, Set<number>>;
+
 /** Extends several leases with one round, and renews each that a majority has extended. It ends none. */
 export async function runBeat(leases: readonly BaseLease[], request: BeatRequest): Promise<void> {
   const { ttlMs, from, deadline } = request;
-  const claims = leases.map(({ lock }) => lock.claim);
-  /** By lease: the indices of the nodes that have denied it. */
-  const denials = new Map<BaseLease, Set<number>>();
-  const round = createSharedExtension(claims, ttlMs, {
-    ...request,
-    onDenial(position, index) {
-      const lease = leases[position] as BaseLease;
-      denials.getOrInsertComputed(lease, () => new Set()).add(index);
-      request.onDenial(lease);
-    },
-  });
+  const denials: Denials = new Map();
+  const round = createBeatRound(leases, request, denials);
   const { promise: decided, resolve } = Promise.withResolvers<void>();
   const shared: SharedRound = { round, ttlMs, sentMs: from.monotonicMs, decided };
   for (const { extender } of leases) extender.rounds.beginShared(shared);
   round.onDecision(isComplete, () => {
-    for (const { keyStates } of claims) keyStates.endExtension(round);
+    for (const { lock } of leases) lock.claim.keyStates.endExtension(round);
   });
   round.send();
 
@@ -53,6 +49,23 @@ export async function runBeat(leases: readonly BaseLease[], request: BeatRequest
     lease.extender.rounds.endShared(shared);
   }
   resolve();
+}
+
+/** Creates a round that adds its denials to `denials`, and sends nothing yet. */
+function createBeatRound(
+  leases: readonly BaseLease[],
+  request: BeatRequest,
+  denials: Denials,
+): TimedRound {
+  const { ttlMs, from, onFailure, onUnsuitable } = request;
+  const claims = leases.map(({ lock }) => lock.claim);
+  const leftMs = Math.max(...leases.map(({ deadline }) => remainingMs(deadline, from)));
+  const onDenial = (position: number, index: number): void => {
+    const lease = leases[position] as BaseLease;
+    denials.getOrInsertComputed(lease, () => new Set()).add(index);
+    request.onDenial(lease);
+  };
+  return createSharedExtension(claims, { ttlMs, leftMs }, { onDenial, onFailure, onUnsuitable });
 }
 
 /** The other nodes may still make a majority. A busy process may have no time left for the lease's own extension. */

@@ -5,7 +5,7 @@ import type { ExtendedLease } from "./extended-lease.ts";
 /** Automatic extension runs after this part of the TTL, which leaves time for several more attempts. */
 export const EXTEND_AT: number = 1 / 3;
 
-/** If too few nodes have answered, it runs again after this part of the TTL. `LostKeys` uses both parts, too. */
+/** If too few nodes have answered, it runs again after this part of the TTL. `LostKeys` also uses both. */
 export const RETRY_AT: number = 1 / 10;
 
 /** The time between extensions has this many slots. Those in one slot run at its start, and so share a wake-up. */

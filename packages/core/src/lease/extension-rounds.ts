@@ -54,7 +54,7 @@ export class ExtensionRounds {
   #undecided: Round | undefined;
   /**
    * Why the last round has failed, and when the first one in that series of failures was sent. Manual extensions and
-   * confirmations count, too, but beats do not.
+   * confirmations also count, but beats do not.
    */
   #failure: { readonly error: RedlockError; readonly sinceMs: number } | undefined;
   /** The shortest time that a renewal has taken, or the age of the keys when the lease began, in whole milliseconds. */

@@ -11,15 +11,15 @@ import { EXTEND_AT } from "./extension-plan.ts";
 const MOST_LEASES = 100;
 
 /**
- * The time between beats has this many slots. Those in one slot run at its start, and so share a wake-up. With 32 slots,
- * they took a third more CPU time.
+ * The time between beats has this many slots. Those in one slot run at its start, and so share a wake-up. With 32
+ * slots, they took a third more CPU time.
  */
 const SLOTS = 4;
 
 /** Timers and the wall clock count whole milliseconds, so a time can be this much earlier than it was planned. */
 const ROUNDING_MS = 2;
 
-/** The options that decide the deadline and the timeouts of a beat, and in which its leases therefore agree. */
+/** The leases of a heartbeat agree in these options, which decide the deadline and the timeouts of a beat. */
 const SHARED_OPTIONS = ["driftFactor", "nodeTimeoutMs", "ttlMs"] as const;
 
 /** What the heartbeats of one Redlock share. */
@@ -105,7 +105,7 @@ export class Heartbeat {
       if (hasBlocked) lease.check();
     }
     if (this.#leases.size > 0) this.#beat([...this.#leases], now);
-    // After a late beat, a deadline may come before the next one. The beat still keeps the keys alive at once, while
+    // After a late beat, a deadline may come before the next one. The beat still keeps the keys alive, while
     // thousands of separate extensions could take seconds.
     for (const lease of this.#leases)
       if (remainingMs(lease.deadline, now) <= untilNextMs) this.#dismiss(lease);
@@ -114,12 +114,12 @@ export class Heartbeat {
   #beat(leases: readonly BaseLease[], from: Instant): void {
     const { ttlMs } = this;
     const dueAt = laterBy(from, this.#intervalMs);
-    // A lease that has left during the beat plans its next extension itself.
     runBeat(leases, {
       ttlMs,
       from,
       deadline: deadlineAfter(from, ttlMs, this.#options.driftFactor),
       onRenewal: (lease) => {
+        // A lease that has left during the beat plans its next extension itself.
         if (this.#leases.has(lease)) lease.extender.plan.planAt(dueAt);
       },
       onDenial: (lease) => this.#dismissAfter("answer", lease),
@@ -132,14 +132,15 @@ export class Heartbeat {
   }
 
   /**
-   * After a denial or an error, the lease's own extension finds out at once what is wrong. A timeout counts as that
-   * extension, so that the later ones come at their usual times, for which the adapter has a new connection.
+   * After a denial or an error, the lease's own extension immediately finds out what is wrong. A timeout counts as
+   * that extension. The later ones then come at their usual times, when the adapter has replaced a dead connection.
    */
   #dismissAfter(end: "answer" | "timeout", lease: BaseLease): void {
     if (!this.#leases.has(lease)) return;
-    const { plan } = lease.extender;
-    if (end === "timeout") plan.planRetry(this.ttlMs);
-    else plan.planAt(readClocks(lease.nodeGroup.clock));
+    const { plan, isRunning } = lease.extender;
+    if (end === "answer") plan.planAt(readClocks(lease.nodeGroup.clock));
+    // Otherwise the other nodes have renewed the lease.
+    else if (isRunning) plan.planRetry(this.ttlMs);
     this.#dismiss(lease);
   }
 

@@ -32,7 +32,7 @@ export class Heartbeats implements HeartbeatHost {
   /** Whether a heartbeat can extend this kind of lease now. */
   accepts({ lock: { claim }, extender }: BaseLease): boolean {
     const isPlain = claim.primitive.isPlain === true && claim.fence === undefined;
-    // A beat gets only the timeouts of its nodes.
+    // A beat does not outlast a stall, as the rounds of a lease on slow nodes do.
     return this.isOn && isPlain && extender.isIdle && extender.rounds.areNodesFast;
   }
 

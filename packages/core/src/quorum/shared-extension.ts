@@ -3,6 +3,8 @@ import {
   isCrossSlot,
   isNotSent,
   isUnknownCommand,
+  isUnsupported,
+  rejectsWrites,
 } from "../base/error-kinds.ts";
 import type { RedisNode } from "../base/redis-node.ts";
 import type { FailedVote } from "../base/vote.ts";
@@ -18,11 +20,11 @@ import type { TimedRound } from "./timed-round.ts";
 /** How long a node that looks like a proxy is taken for one. A failover between two commands looks the same. */
 const PROXY_MS = 300_000;
 
-/** Hears of the nodes that extend no claim. */
+/** Hears what is wrong with a node. */
 export interface FailureListener {
   /** A node has given no usable answer in time. */
   onFailure(vote: FailedVote): void;
-  /** A node cannot extend several claims at once, for this long. */
+  /** A node cannot extend several claims with one script, for this long. */
   onUnsuitable(forMs: number): void;
 }
 
@@ -37,7 +39,7 @@ interface Listener extends FailureListener {
  */
 export function createSharedExtension(
   claims: readonly Claim[],
-  ttlMs: number,
+  { ttlMs, leftMs }: { readonly ttlMs: number; readonly leftMs: number },
   listener: Listener,
 ): TimedRound {
   const { nodeGroup, settings, primitive } = claims[0] as Claim;
@@ -45,6 +47,7 @@ export function createSharedExtension(
   return createRound(nodeGroup, {
     key: primitive.key,
     settings,
+    leftMs,
     overtime: REPEATED,
     extendsLease: true,
     async send(node, index, onVote, options) {
@@ -59,7 +62,8 @@ export function createSharedExtension(
         const grant = readVote(node, 1);
         onVote(grant);
       } catch (error) {
-        if (isPermanent(error)) listener.onUnsuitable(Infinity);
+        const unsuitableMs = findUnsuitableMs(error);
+        if (unsuitableMs > 0) listener.onUnsuitable(unsuitableMs);
         // This vote does not count against the node, which may well extend the claims one by one.
         onVote(skippedVote(node));
       }
@@ -104,9 +108,10 @@ async function extendOnNode(
   });
 }
 
-/** Whether an ACL or the server forbids one of the commands, or the node is a Cluster that nobody has declared. */
-function isPermanent(error: unknown): boolean {
-  // Such an error may quote why a connection has failed.
-  if (isNotSent(error)) return false;
-  return isCommandForbidden(error) || isUnknownCommand(error) || isCrossSlot(error);
+/** For how long an error shows that a node cannot run these commands. 0 if it may be passing. */
+function findUnsuitableMs(error: unknown): number {
+  // These errors can quote the same words, for a connection or a write that has failed.
+  if (isNotSent(error) || rejectsWrites(error)) return 0;
+  if (isCommandForbidden(error) || isUnknownCommand(error) || isCrossSlot(error)) return Infinity;
+  return isUnsupported(error) ? PROXY_MS : 0;
 }

@@ -47,7 +47,7 @@ const RULES: readonly Mutation[] = [
     // Only its own extension repairs or ends a lease that a node has denied.
     name: "leaving the heartbeat after a denial",
     violates: ["renewal"],
-    where: "runBeat",
+    where: "createBeatRound",
     anchor: "$request.onDenial($lease);",
     replacement: "",
   },

@@ -156,6 +156,28 @@ it.each([
   await releaseAll(setup, leases);
 });
 
+it("leases that a beat has renewed keep their interval when the third node times out", async () => {
+  const { setup, redlock, leases } = await startBeating(3);
+  heard(redlock, "nodeFailed");
+  setup.node(2).fault = only("beat", mute);
+  await untilBeat(setup);
+  await setup.clock.advance(INTERVAL_MS - 10);
+  expect(setup.sent("extend")).toEqual([]);
+  await setup.clock.advance(10);
+  expect(setup.sent("extend")).toHaveLength(9);
+  await releaseAll(setup, leases);
+});
+
+it("with an endless nodeTimeoutMs, `extend` waits for a silent beat only until the deadline", async () => {
+  const { setup, redlock, leases } = await startBeating(1, { nodeTimeoutMs: Infinity });
+  heard(redlock, "error");
+  setup.node(0).fault = only(["beat", "extend"], lost);
+  await untilBeat(setup);
+  const failure = setup.failure(leases[0].extend(), leases[0].remainingMs() + 10);
+  expect(await failure).toMatchObject({ code: "LEASE_LOST" });
+  await setup.clock.advance(1_000);
+});
+
 it("a beat that only one node of three answers renews no lease", async () => {
   const { setup, redlock, leases } = await startBeating(3);
   heard(redlock, "nodeFailed");
@@ -204,9 +226,12 @@ it("a lease is lost if a proxy has moved its key, although the script still find
   await releaseAll(setup, leases);
 });
 
-it("beats stop for five minutes if a proxy runs the script on another server than that of a key", async () => {
+it.each([
+  ["runs the script on another server than that of a key", () => "nnn"],
+  ["refuses the script", reject(new Error("ERR several keys are not supported"))],
+])("beats stop for five minutes if a proxy %s", async (_, fault) => {
   const { setup, leases } = await startBeating();
-  setup.node(0).fault = only("beat", () => "nnn");
+  setup.node(0).fault = only("beat", fault);
   await setup.clock.advance(10 * INTERVAL_MS);
   expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([1, 30]);
   expectBacked(setup, leases);
