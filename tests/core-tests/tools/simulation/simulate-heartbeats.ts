@@ -1,7 +1,6 @@
 import type { RedisNode } from "@redlatch/core";
 import { getRedlockState } from "@redlatch/core/internal";
 import {
-  Chance,
   type Fault,
   type HistoryEntry,
   type RedlockClass,
@@ -15,6 +14,7 @@ import {
   drawWeights,
   planEndMs,
 } from "../../../../packages/testing/src/simulator/faults/draw-plan.ts";
+import { Chance } from "../../../../packages/testing/src/simulator/random.ts";
 import { holdManyLocks, SHARED_RESOURCES, TTL_MS, type Workload } from "./many-locks.ts";
 
 export interface HeartbeatOptions {
