@@ -137,7 +137,7 @@ export abstract class BaseLease implements ExtendedLease {
     );
   }
 
-  /** Cancels the next check, because somebody else looks after the lease until it calls `cancel`. */
+  /** Lets a heartbeat take the place of the timer. The lease calls `cancel` when it ends or schedules a check. */
   replaceTimer(cancel: (() => void) | undefined): void {
     this.#cancelTimer?.();
     this.#cancelTimer = cancel;

@@ -32,13 +32,13 @@ export class Heartbeats implements HeartbeatHost {
   /** Whether a heartbeat can extend this kind of lease now. */
   accepts({ lock: { claim }, extender }: BaseLease): boolean {
     const isPlain = claim.primitive.isPlain === true && claim.fence === undefined;
-    // A beat does not outlast a stall, as the rounds of a lease on slow nodes do.
+    // A lease on slow nodes needs rounds that outlast the timeout, and a beat does not.
     return this.isOn && isPlain && extender.isIdle && extender.rounds.areNodesFast;
   }
 
   /** Leaves the extensions of an accepted lease to a heartbeat. */
   add(lease: BaseLease): void {
-    // A heartbeat that it is in already may end without it.
+    // The lease leaves its present heartbeat first, so that the search cannot choose one that is about to end.
     lease.replaceTimer(undefined);
     const dueMs = this.nodeGroup.clock.monotonicMs() + lease.untilCheckMs();
     const open = this.#open.get(lease.extender.ttlMs);
