@@ -253,11 +253,11 @@ importers:
         specifier: 0.28.2
         version: 0.28.2
       miniflare:
-        specifier: 5.20261225.1
-        version: 5.20261225.1(@types/node@26.6.13)
+        specifier: 5.20261225.2
+        version: 5.20261225.2(@types/node@26.6.13)
       wrangler:
-        specifier: 4.178.0
-        version: 4.178.0(@types/node@26.6.13)(vitest@5.1.2)
+        specifier: 4.180.0
+        version: 4.180.0(@types/node@26.6.13)(vitest@5.1.2)(workerd@1.20261225.1)
 
   apps/deno-http:
     dependencies:
@@ -370,7 +370,7 @@ importers:
         version: 5.4.21(@types/node@26.6.13)(lightningcss@1.33.0)
       vitepress:
         specifier: 1.6.4
-        version: 1.6.4(@algolia/client-search@5.68.0)(@types/node@26.6.13)(lightningcss@1.33.0)(postcss@8.5.35)(search-insights@2.17.3)(typescript@6.0.3)
+        version: 1.6.4(@algolia/client-search@5.68.0)(@types/node@26.6.13)(lightningcss@1.33.0)(postcss@8.5.36)(search-insights@2.17.3)(typescript@6.0.3)
       vue:
         specifier: ^3.5.49
         version: 3.5.49(typescript@6.0.3)
@@ -539,7 +539,7 @@ importers:
         specifier: ^6.2.0
         version: 6.2.0(supports-color@10.2.2)
       ioredis5:
-        specifier: npm:ioredis@^5.6.0
+        specifier: npm:ioredis@^5.11.1
         version: ioredis@5.11.1(supports-color@10.2.2)
       iovalkey:
         specifier: 0.4.0
@@ -638,7 +638,7 @@ importers:
         specifier: ^6.4.0
         version: 6.4.0(@opentelemetry/api@1.10.0)
       redis5:
-        specifier: npm:redis@^5.11.0
+        specifier: npm:redis@^5.12.5
         version: redis@5.12.5(@opentelemetry/api@1.10.0)
 
   packages/redis-semaphore:
@@ -665,7 +665,7 @@ importers:
         specifier: ^9.0.0
         version: 9.0.0(@types/ioredis-mock@8.2.9(ioredis@6.2.0(supports-color@10.2.2)))(ioredis@6.2.0(supports-color@10.2.2))
       ioredis5:
-        specifier: npm:ioredis@^5.6.0
+        specifier: npm:ioredis@^5.11.1
         version: ioredis@5.11.1(supports-color@10.2.2)
       original:
         specifier: npm:redis-semaphore@6.0.0
@@ -823,7 +823,7 @@ importers:
         version: 14.3.0
       tsup:
         specifier: 9.0.0
-        version: 9.0.0(@microsoft/api-extractor@7.61.4(@types/node@26.6.13))(jiti@2.7.0)(postcss@8.5.35)(typescript@6.0.3)(yaml@2.9.1)
+        version: 9.0.0(@microsoft/api-extractor@7.61.4(@types/node@26.6.13))(jiti@2.7.0)(postcss@8.5.36)(typescript@6.0.3)(yaml@2.9.1)
       turbo:
         specifier: 2.11.20
         version: 2.11.20
@@ -904,7 +904,7 @@ importers:
         version: 1.41.1
       '@vercel/functions':
         specifier: ^4.1.0
-        version: 4.1.0(ws@8.23.1)
+        version: 4.1.0(ws@8.23.4)
       bluebird:
         specifier: ^3.7.2
         version: 3.7.2
@@ -1089,14 +1089,14 @@ importers:
         specifier: ^5.3.0
         version: 5.3.0(supports-color@10.2.2)
       fastify:
-        specifier: ^5.12.10
-        version: 5.12.10
+        specifier: ^5.12.13
+        version: 5.12.13
       ioredis:
         specifier: ^6.2.0
         version: 6.2.0(supports-color@10.2.2)
       miniflare:
-        specifier: 5.20261225.1
-        version: 5.20261225.1(@types/node@26.6.13)
+        specifier: 5.20261225.2
+        version: 5.20261225.2(@types/node@26.6.13)
       redis:
         specifier: ^6.4.0
         version: 6.4.0(@opentelemetry/api@1.10.0)
@@ -1225,8 +1225,8 @@ packages:
     engines: {node: '>=6.0.0'}
     hasBin: true
 
-  '@babel/types@7.29.20':
-    resolution: {integrity: sha512-Ba/6lOf3owPUZdMZL2e28M8VRCJ9MTC8Kni0sIdTAneihvp+frPRIuVDBMktmpx2Wpk74ZH7OYQ+SZq+KN58Kg==}
+  '@babel/types@7.29.22':
+    resolution: {integrity: sha512-o5UJI+p9938huOU+n+a9VNW/+7aWS9z29ioT2fq2FljVC9PurhXoQWfwAcs25PmygjFqXgqfhUOoNM+CKY/vNA==}
     engines: {node: '>=6.9.0'}
 
   '@balena/dockerignore@1.0.2':
@@ -1390,6 +1390,18 @@ packages:
       workerd:
         optional: true
 
+  '@cloudflare/workerd-darwin-64@1.20261225.1':
+    resolution: {integrity: sha512-xtcQIkVVydb2KlZSNskEjH6pVBxA6IjJFwCGdyl/bWkjCkUowbzJjUZC3zGIT3FHmhNMySYQGwKRRErw0eromw==}
+    engines: {node: '>=16'}
+    cpu: [x64]
+    os: [darwin]
+
+  '@cloudflare/workerd-darwin-arm64@1.20261225.1':
+    resolution: {integrity: sha512-+RjrD9p0ScCT7Fiy0Dj5bjLoFEeEzcyBZc6NIMiMDazV+Eoyo5bCWF0bR0RyaEz4+fNpRUfZ5Q2O76h29kp+Uw==}
+    engines: {node: '>=16'}
+    cpu: [arm64]
+    os: [darwin]
+
   '@cloudflare/workerd-linux-64@1.20261225.1':
     resolution: {integrity: sha512-tVm76zDqZwjkL7aXT6tMaWH5xiJsfNAMuqHkvptAjMaThFPDy0teDP8XM6sayL0VKsG71XY46MpDPd21sb/Jdw==}
     engines: {node: '>=16'}
@@ -1402,14 +1414,20 @@ packages:
     cpu: [arm64]
     os: [linux]
 
+  '@cloudflare/workerd-windows-64@1.20261225.1':
+    resolution: {integrity: sha512-6dsbAJtrX8tSi1pXf7+3IXOLIrAvfx0Qs+2PD+alogHldUkv7PwoVFgn5wD2C/Ggpm6TQgtJQg8FZDVBD/Pcrg==}
+    engines: {node: '>=16'}
+    cpu: [x64]
+    os: [win32]
+
   '@cloudflare/workers-types@5.20261225.1':
     resolution: {integrity: sha512-3c/yTUEo8Th4aKwTkBikA+Q00JJKyvAT94K6Akj3dsopC+x0buwN1znORnK9MxG7DCCTHDugozhUjRa/ej1SJg==}
 
   '@cloudflare/workers-types@5.20270106.1':
     resolution: {integrity: sha512-bBIIkSVFFeSx5Jqen7ICbjFd1QChyzyVcyxy+O8gSKecV32/rdYzGB8eUXRhPUUC+fr5nw0ftR1nOzfn7mDmwg==}
 
-  '@cloudflare/workers-utils@0.68.0':
-    resolution: {integrity: sha512-5iZ+NLOlfDqjyFAfh3KACISRmrwMC7+Vloq2XoTT5IGVHkU7RyAFEh471yrUJoBAfy7I1iQKBWJGvLxr7XZzPA==}
+  '@cloudflare/workers-utils@0.70.0':
+    resolution: {integrity: sha512-tJW30FAds697P9o9iPlGljZodfGMCam67G6Ysfmb0dcFp2JmbjAeoIMBnmxoljoo+qxFZ87yRgZ36luCzb4HLA==}
     engines: {node: '>=22.19.0'}
     peerDependencies:
       vitest: ^4.1.0 || ^5.0.0
@@ -1842,8 +1860,8 @@ packages:
     engines: {node: '>=6'}
     hasBin: true
 
-  '@iconify-json/simple-icons@1.2.108':
-    resolution: {integrity: sha512-aZDRhPQgRxPI+8DdTVjWl50D6Ui0utcbqgRpppZT7HH5L8qo3YnGMhAA8T7GIPhRPDQx+zfu+fkFeWvq+VtJtw==}
+  '@iconify-json/simple-icons@1.2.109':
+    resolution: {integrity: sha512-JkPBPsO9yHR5vYWRPZemePSgF0f3dlbDkgKaccWb7wLzEQbmO4vhfrV4ITu/f9HSgAq2NF+f8kIHEoyJmXA+HA==}
 
   '@iconify/types@2.0.0':
     resolution: {integrity: sha512-+wluvCrRhXrhyOmRDJ3q8mux9JkKy5SJ/v8ol2tu4FVjyYvtEzkc/3pK15ET6RKg4b4w4BmTk1+gsCUhf21Ykg==}
@@ -2025,8 +2043,8 @@ packages:
   '@iovalkey/commands@0.1.0':
     resolution: {integrity: sha512-/B9W4qKSSITDii5nkBCHyPkIkAi+ealUtr1oqBJsLxjSRLka4pxun2VvMNSmcwgAMxgXtQfl0qRv7TE+udPJzg==}
 
-  '@isaacs/nonrecursive-glob-match@1.1.15':
-    resolution: {integrity: sha512-k5L4bTNYePBv0vodIwXOLYyhJRHKI+V0imNgqVNZSAPf7m7Lsrt+4LwmiPAUAkFeNl/d5/V9c59S/IPSreedNg==}
+  '@isaacs/nonrecursive-glob-match@1.2.1':
+    resolution: {integrity: sha512-TF1HVKLS1K+6Y9WjhFbuxtrck4zUYiCRcHdxNku1XGx4avQcblYFXMVlPMrznS1Y+Ym1T/NzR3rkpMURWlw3xg==}
 
   '@jridgewell/gen-mapping@0.3.13':
     resolution: {integrity: sha512-2kkt/7niJ6MgEPxF0bYdQ6etZaA+fQvDcLKckhy1yIQOzaoKjBBjSj63/aLVjYE3qhRt5dvM+uUyfCg6UKCBbA==}
@@ -3197,8 +3215,8 @@ packages:
   '@types/luaparse@0.2.13':
     resolution: {integrity: sha512-nWs2m9b/zrMcAA2Rs+wTxdIsBkSYMo0+6ko8mpeqS5dhchU3hQN9kZGcSw96n497Vc7kGpDLtSicjdpaUrRAkw==}
 
-  '@types/luxon@3.7.6':
-    resolution: {integrity: sha512-6KSjliQAXK8ZLgFQO4B7iE4Rpf/B3rItzCFuXezBY/XIAGxOdLd7vRNK9/StRPwiS/yJsVbB7HKpW46B8tcEuQ==}
+  '@types/luxon@3.7.7':
+    resolution: {integrity: sha512-Y1Gh638eZRqQKVw4Xou4ue8OAdIxnK7VKMEBEXNQ9rWSz/CW+lvcBfJhzYUUO7JBaZLHAInqGrZEOeivzkqy/w==}
 
   '@types/markdown-it@14.2.0':
     resolution: {integrity: sha512-NoQ2yGlLWj4wpxMs+TYmRKk3thDrQ97agr7sFqfLsAlvoS8SNQuTrlObhFqG9iugdTtgOE9jpJ6FNM4ZGsa5xQ==}
@@ -3469,12 +3487,12 @@ packages:
       '@vitest/browser':
         optional: true
 
-  '@vitest/istanbul-lib-coverage@2.2.0':
-    resolution: {integrity: sha512-EE9K4fKe9DNzEqtQfjZQrWssv8PbZvOPY4lPjmG9aBPiUfcqBzUTqvy1/hqX65x/cCa5o39tAHRw7BDfiWZz4w==}
+  '@vitest/istanbul-lib-coverage@2.3.0':
+    resolution: {integrity: sha512-XEehB+DC39J/81v66/mcGTBcAJrNKSWcF2sTVrIIPsPSWXqTuMMBmT5Q1TjzvxNfWopEqz/ZiMhdYAZqhNyiAQ==}
     engines: {node: '>=22'}
 
-  '@vitest/istanbul-lib-report@2.2.0':
-    resolution: {integrity: sha512-NwsIDdBMdORDIaX8BXuc+k5aiPg54QKth1Wahsify29rggY1okDdHgAATw64LuzEFcDIBf74uQx1yB1xDeVbTQ==}
+  '@vitest/istanbul-lib-report@2.3.0':
+    resolution: {integrity: sha512-R3LQV1A1boLe1PydIUk5NCchSjkOII/EG6va9Btfz9KVPnu4KJFJ+tOzFriXz+kHq8jhLS/bsaDR4IjQsqZtQg==}
     engines: {node: '>=22'}
 
   '@vitest/mocker@5.1.2':
@@ -3659,8 +3677,8 @@ packages:
     resolution: {integrity: sha512-Izi8RQcffqCeNVgFigKli1ssklIbpHnCYc6AknXGYoB6grJqyeby7jv12JUQgmTAnIDnbck1uxksT4dzN3PWBA==}
     engines: {node: '>=12'}
 
-  ast-v8-to-istanbul@1.1.1:
-    resolution: {integrity: sha512-QmzOa8xpnVjk2botMMjRTxzL7EpsIvZ7sViopWNNJRDrBD5M+ayjPn7zkqwlY5YF7Wrn1nBHZIhZh2AaeEPeXg==}
+  ast-v8-to-istanbul@1.2.0:
+    resolution: {integrity: sha512-qp4D7otQ56exYiNOQ0fhbnuIRbEM/+d8PGSjCJFWuE9LyHrlDxDSZy3GEhaUJYnxA5+dnuxT2ReB6vt87WXoqQ==}
 
   async-function@1.0.0:
     resolution: {integrity: sha512-hsU18Ae8CDTR6Kgu9DYf0EbCr/a5iGL0rytQDobUcdpYOKokk8LEjVphnXkDkgpi0wYVsqrXuP0bZxJaTqdgoA==}
@@ -4172,11 +4190,11 @@ packages:
   fast-string-width@3.0.2:
     resolution: {integrity: sha512-gX8LrtNEI5hq8DVUfRQMbr5lpaS4nMIWV+7XEbXk2b8kiQIizgnlr12B4dA3ZEx3308ze0O4Q1R+cHts8kyUJg==}
 
-  fast-uri@3.1.9:
-    resolution: {integrity: sha512-hS/0Wt3Ya043oKXs0sIxrMpKQITXhMLIrVAKKXi4gozGC9v7YRWVnXIZzjNPTO02M9BdxLCWqK1yRXgNziVyJQ==}
+  fast-uri@3.1.10:
+    resolution: {integrity: sha512-gxhhkJzZR6vM+F6GLz+7y3fRsSCWbHyOmIyKkLUViyqQcgMfDpfwdUmvqpoGaGzk+aWn7UN+XdMxjtY6hzJT5A==}
 
-  fast-uri@4.2.4:
-    resolution: {integrity: sha512-ARrctoImibWG27hlPe0Gc93d6HwZBYipqd9QhnXyYzS101vKmqx2J/1R8kzhnnYTph0umtJqu9rqIuYtVDaAOg==}
+  fast-uri@4.2.5:
+    resolution: {integrity: sha512-uPdy4lO5AWh3EnBIM5+3xsZPUJ4vIJIiaZ+9jMpZHTXLS+Jv2Ab9rlAb9re6/Zl+z9qp+wtWelCRjT2CIvsH6Q==}
 
   fast-wrap-ansi@0.2.4:
     resolution: {integrity: sha512-JOeD2reFcbgF7Qz7OXH6wZ+BQUGGJYvMBjYl6wGJHhAe2sLahOawXXMYdoV37pGZnjp/RY5d5XFijOgO20CWMw==}
@@ -4186,6 +4204,9 @@ packages:
 
   fastify@5.12.10:
     resolution: {integrity: sha512-ieKIElsU4FcDj/7IQ9y3WivB9MKY7z5c7g3MkKysqb+kW2aG5cQ9SPTY8DD7sM8uqWq1/PidFT/6GczhUZaaMg==}
+
+  fastify@5.12.13:
+    resolution: {integrity: sha512-gt/qzS5LOray8QPB0H5ijyJaQCTHonIZVhY+e3Z7f9qjpPNWOVDeBf/ZzZ7uaTrDDUtrqYJrYvCUD8wCveOZ2w==}
 
   fastq@1.20.5:
     resolution: {integrity: sha512-+dv5giXJKX0KDuv811PTv40wzmuwvan6gane0VJdtiThfHRFUzPIKp+Q9e1kT/oanUDCgj7ppIp8X2E2JWt8KQ==}
@@ -4223,6 +4244,10 @@ packages:
 
   find-my-way@9.10.2:
     resolution: {integrity: sha512-gbLMuTm2FV5QiRh/eM0uhL4nyOvbSqqa2K3mASAtkIqxvY8ZmoLOCLMd2syLWT/SyhrvOR7GPxOKj/kcV6o8bg==}
+    engines: {node: '>=20'}
+
+  find-my-way@9.11.0:
+    resolution: {integrity: sha512-2MftcOVXCs5YII+tXUdSK706AB409+18hNDeQ40caMsruZKs4VEONIea5VykWaeU/0Ajvgzgk2HzlSo3ksBo2Q==}
     engines: {node: '>=20'}
 
   fix-dts-default-cjs-exports@1.0.1:
@@ -4271,8 +4296,8 @@ packages:
     resolution: {integrity: sha512-XjH1AECxf0giL2V1aU8vKyRR2ppRUb5c0EvT7zuJTokQ74bNo52zOtghqdWIqrhUD79fo3x0WfKZdOqxF6LG1Q==}
     engines: {node: '>=18'}
 
-  get-intrinsic@1.3.2:
-    resolution: {integrity: sha512-o5Gl5nl0wVPUgfrwuy7ALBD75jqN3BmAYUmd0+nn5OiRaJByHKuJJBh2VTqny43STuxj3UPsjXnXPzBklwpLYQ==}
+  get-intrinsic@1.3.3:
+    resolution: {integrity: sha512-CJpD684VmYXRGvgTQJJlyjbt8MmyDuyiSbSHq/crEtxLQnClsXL16yqZsnsnLAwIWa6TW2+pbG8hqaKTL0Tp2A==}
     engines: {node: '>= 0.4'}
 
   get-port@5.1.1:
@@ -4294,8 +4319,8 @@ packages:
     resolution: {integrity: sha512-KsQisw5BLwpxwb7hWlxL+Mos5oJXN+N7quK94mc2nKF7nl0CucpBRVQpPhkum1797yTuhN6sBhQToMJJgJLG6Q==}
     engines: {node: ^20.19.0 || >=22.12.0}
 
-  gopd@1.2.0:
-    resolution: {integrity: sha512-ZUKRh6/kUFoAiTAtTYPZJ3hw9wNxx+BIBOijnlG9PnrJsCcSjs1wyyD6vJpaYtgnzDrKYRSqf3OO6Rfa93xsRg==}
+  gopd@1.2.1:
+    resolution: {integrity: sha512-jsh/AW5GGZpbuckE03EaYCSjaj+2K+/LIZcTBChzDRfp46k5uq67QxJXTcoEdh7jeSwmkFU8+yJ+MKVi7GoC2w==}
     engines: {node: '>= 0.4'}
 
   graceful-fs@4.2.12:
@@ -4566,8 +4591,8 @@ packages:
   long@5.3.2:
     resolution: {integrity: sha512-mNAgZ1GmyNhD7AuqnTG3/VQ26o760+ZYBPKjPvugO8+nLbYfX6TVpJPseBvopbdY+qpZ/lKUnmEc1LeZYS3QAA==}
 
-  lru-cache@11.6.10:
-    resolution: {integrity: sha512-X5mi77Pfkcq9iAZ1WPp6kjbe/lJfIue/Fivth9lw06CXMLVcFfN9Y8lgTOcVaiV/V7GcfVg9qyqrXXIVxMy/5Q==}
+  lru-cache@11.6.12:
+    resolution: {integrity: sha512-PiUC81tV7TwirRvX2PBnfYhPUPx1W8avduNrjJbDONu7dRjd7D5/834l/+D1iPy04hQ0ZgL5LP/vI/ZE+dBWLg==}
     engines: {node: 20 || >=22}
 
   luaparse@0.3.1:
@@ -4605,8 +4630,8 @@ packages:
     resolution: {integrity: sha512-/IXtbwEk5HTPyEwyKX6hGkYXxM9nbj64B+ilVJnC/R6B0pH5G4V3b0pVbL7DBj4tkhBAppbQUlf6F6Xl9LHu1g==}
     engines: {node: '>= 0.4'}
 
-  mdast-util-to-hast@13.3.0:
-    resolution: {integrity: sha512-v05p30UllGzN93g55Rg+ISgzMC3Bbu/fu3M/0C/3W09jPgxqD6qhLhM4xpMK3ycLYJOqnPDVNlo80RgvkHo9kg==}
+  mdast-util-to-hast@13.3.2:
+    resolution: {integrity: sha512-NypgSB2rnU21fixB5cTzP2CBwt0UH22mobcxOOJNzH7segSBbl/ce6fYnfT/vmzFuHmoM2B9mBjB/ohoDOgakg==}
 
   media-typer@0.3.0:
     resolution: {integrity: sha512-dq+qelQ9akHpcOl/gUVRTxVIOkAJ1wR3QAvb4RsVjS8oVoFjDGTc679wJYmUmknUF5HwMLOgb5O+a3KxfWapPQ==}
@@ -4662,8 +4687,8 @@ packages:
     resolution: {integrity: sha512-VP79XUPxV2CigYP3jWwAUFSku2aKqBH7uTAapFWCBqutsbmDo96KY5o8uh6U+/YSIn5OxJnXp73beVkpqMIGhA==}
     engines: {node: '>=18'}
 
-  miniflare@5.20261225.0:
-    resolution: {integrity: sha512-JU12tRSPMkE5m34tgLIc4jqvkLkHDcvvCnKmMA7Pxts2566EqvrMZsj2iyQ9Q4joTDzWlQKB/U69g/1gvGqU8A==}
+  miniflare@5.20261225.2:
+    resolution: {integrity: sha512-FbOJTYEBGCecbhtxHRLL0XZAVtY13N9wl1Hd9C09xhfgDE+hCNrcQUjFmdeK+w/MT2009mHIvKAg4qQ01WaQnQ==}
     engines: {node: '>=22.19.0'}
     peerDependencies:
       kerberos: ^2.0.0
@@ -4671,21 +4696,12 @@ packages:
       kerberos:
         optional: true
 
-  miniflare@5.20261225.1:
-    resolution: {integrity: sha512-27bnO+YLmOcDUm75my7HQTajYdFk2BQ54l9ZTMJ6hBbKzqoplC0YKqp1R1Xe4L7cennj1+uvMsiFKDupEcscPg==}
-    engines: {node: '>=22.19.0'}
-    peerDependencies:
-      kerberos: ^2.0.0
-    peerDependenciesMeta:
-      kerberos:
-        optional: true
-
-  minimatch@11.0.35:
-    resolution: {integrity: sha512-6eDKQC7vNvGd70NSDYNHgXvSHKnncRGe9pHQpM4kUyPI8LfSUq4zMASLQs5j1i1uebLFJnmaJG5e9RSiHPG2CA==}
+  minimatch@11.0.38:
+    resolution: {integrity: sha512-jyI5c8ycw5mUR19d4L7cK2PRwBr1X3tlikXXFav+xTaK2nMeTuO0SdT6u3vYdjyynESQZt59l0dRqMfDMUZtBw==}
     engines: {node: 20 || >=22}
 
-  minisearch@7.3.0:
-    resolution: {integrity: sha512-dFOn261UbRa6cNNnqBCclMQhxfsCKj1RoiYADll9z38mk0Usk791AASyc3iznUCXTmzRu7W0Gpd+tQJ6hlzKdQ==}
+  minisearch@7.3.1:
+    resolution: {integrity: sha512-PHbUnQHWWtgycm0byUZIAODhn3cHUinXOsz6vbjUb4N6gdOy03H/F5ml6LWirhcsvEBAiq1Sd/7Ircy7wATENw==}
 
   mitt@3.0.1:
     resolution: {integrity: sha512-vKivATfr97l2/QBCYAkXYDbrIWPM2IIKEl7YPhjCvKlG3kE2gm+uBo6nEXK3M5/Ffh/FLpKExzOQ3JJoJGFKBw==}
@@ -4920,8 +4936,8 @@ packages:
       yaml:
         optional: true
 
-  postcss@8.5.35:
-    resolution: {integrity: sha512-BcO2AITrmcLMT9E6ePMePF2b8zIO3bDQrwcojnCZFncJ0V5cdITS09TOST7mj1wm/lCCMPmwkYUX3kY5zdLifA==}
+  postcss@8.5.36:
+    resolution: {integrity: sha512-xtTdWMq3idgw8JrA8BxOhKgOaF+KNN+1AU8lllOL9IitCaFOmlvTNB1UEqiFQVIUU9jZy6M5A75YDrA3HpOIyg==}
     engines: {node: ^10 || ^12 || >=14}
 
   preact@10.29.8:
@@ -4987,8 +5003,8 @@ packages:
     resolution: {integrity: sha512-9u/sniCrY3D5WdsERHzHE4G2YCXqoG5FTHUiCC4SIbr6XcLZBY05ya9EKjYek9O5xOAwjGq+1JdGBAS7Q9ScoA==}
     engines: {node: '>= 6'}
 
-  readdirp@5.1.1:
-    resolution: {integrity: sha512-Kko+Y5XQ6fM+Ce3dq3m9YGxnacYZYl9cA1wZjaF3Vbry2L3i1qVg8+CAgNPsXRArPMUMCaOR7oa9Nqntc43JKA==}
+  readdirp@5.2.0:
+    resolution: {integrity: sha512-+bL7WbbC24sfOYREcZl//Dd+Lq/wJFNoz/v6LJssAelUPTRMX9G0tIAmus9DE48vszaLgwB90F9e2uFasfSi6w==}
     engines: {node: '>= 20.19.0'}
 
   readline-sync@1.4.10:
@@ -5190,8 +5206,8 @@ packages:
     resolution: {integrity: sha512-xRXBn0pPqQTVQiC8wyQrKs2MOlX24zQ0POGaj0kultvoOCstBQM5yvOhAVSUwOMjQtTvsPWoNCHfPGwaaQJhTw==}
     engines: {node: '>= 18'}
 
-  set-cookie-parser@4.1.1:
-    resolution: {integrity: sha512-Dv451Ojnrp3T2akfqOlX2bAwMJRR76ZHGzg/M14/7N9s1/46yc+afuWkBf0X6Tm1mBxk9WnnojBmizuNHNS82g==}
+  set-cookie-parser@4.2.0:
+    resolution: {integrity: sha512-ZoeZKM48qkDqzBtpgDD3ulVmCo7f5GY9tt+S1GgqdcVENnQcVBKn9PXTYyPyf9FLics1ksZ9XpWv7B7/SkcUGg==}
 
   setprototypeof@1.2.0:
     resolution: {integrity: sha512-E5LDX7Wrp85Kil5bhZv46j8jOeboKq5JMmYM3gVGdGH8xFpPWXUMsNrlODCrkoxMEeNi/XZIwuRvY4XNwYMJpw==}
@@ -5774,8 +5790,8 @@ packages:
     engines: {node: '>=16'}
     hasBin: true
 
-  wrangler@4.178.0:
-    resolution: {integrity: sha512-pVBhfZ+m22b/pT91fX8muXzOroLAUmQ3rT0kAmG3tMGy4ymDfe7HsFuVZQHNDXb5P1ACUZU1LK3XGYxPQDgo0Q==}
+  wrangler@4.180.0:
+    resolution: {integrity: sha512-Y+QnE+uB/TpOitClPX2mOQB3y3iBwvc9SnfHHaVey2XytcNf5KVqNfjuvzWly4J7REgyL9wRYICaw8dua0kC9Q==}
     engines: {node: '>=22.19.0'}
     hasBin: true
 
@@ -5790,8 +5806,8 @@ packages:
   wrappy@1.0.2:
     resolution: {integrity: sha512-l4Sp/DRseor9wL6EvV2+TuQn63dMkPjZ/sp9XkghTEbV9KlPS1xUsZ3u7/IQO4wxtcFB4bgpQPRcR3QCvezPcQ==}
 
-  ws@8.23.1:
-    resolution: {integrity: sha512-1rzWDSN0NOi3tpwgHsQExjWRoKUGtjCkJ2gZRaaRtzhYLboMytOI9pj9PU7yCgY37auqdd4OyLofZDbkeuZmPA==}
+  ws@8.23.4:
+    resolution: {integrity: sha512-fCvBW950sCPQdxt9hnxMvBNfEuoVX+yoX47AfFV1lrNkH2UVa51ek9M44MbNYqJ8yL6akB3JNdzSYGjeDv3DMw==}
     engines: {node: '>=10.0.0'}
     peerDependencies:
       bufferutil: ^4.0.1
@@ -5852,8 +5868,8 @@ packages:
   zod@4.6.6:
     resolution: {integrity: sha512-4UmzQUF5fxvfcYHlbjBmejU+w+hbDnWFx4aS8kBx7nPBHcO2SqPbpAG8snbdg+Xse4pRefR98hgjFgIMCI/UhA==}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
   zwitch@2.0.4:
     resolution: {integrity: sha512-bXE4cR/kVZhKZX/RjPEflHaKVhUVl85noU3v6b8apfQEc1x4A+zBxjZ4lN8LqGd6WZ3dl98pY4o717VFmoPp+A==}
@@ -5990,7 +6006,7 @@ snapshots:
       '@loaderkit/resolve': 1.0.7
       cjs-module-lexer: 1.4.3
       fflate: 0.8.4
-      lru-cache: 11.6.10
+      lru-cache: 11.6.12
       semver: 7.8.6
       typescript: 5.6.1-rc
       validate-npm-package-name: 5.0.1
@@ -6010,9 +6026,9 @@ snapshots:
 
   '@babel/parser@7.29.21':
     dependencies:
-      '@babel/types': 7.29.20
+      '@babel/types': 7.29.22
 
-  '@babel/types@7.29.20':
+  '@babel/types@7.29.22':
     dependencies:
       '@babel/helper-string-parser': 7.29.20
       '@babel/helper-validator-identifier': 7.29.20
@@ -6192,17 +6208,26 @@ snapshots:
     optionalDependencies:
       workerd: 1.20261225.1
 
+  '@cloudflare/workerd-darwin-64@1.20261225.1':
+    optional: true
+
+  '@cloudflare/workerd-darwin-arm64@1.20261225.1':
+    optional: true
+
   '@cloudflare/workerd-linux-64@1.20261225.1':
     optional: true
 
   '@cloudflare/workerd-linux-arm64@1.20261225.1':
     optional: true
 
+  '@cloudflare/workerd-windows-64@1.20261225.1':
+    optional: true
+
   '@cloudflare/workers-types@5.20261225.1': {}
 
   '@cloudflare/workers-types@5.20270106.1': {}
 
-  '@cloudflare/workers-utils@0.68.0(vitest@5.1.2)':
+  '@cloudflare/workers-utils@0.70.0(vitest@5.1.2)':
     dependencies:
       '@cspotcode/source-map-support': 0.8.1
       chalk: 5.3.0
@@ -6439,7 +6464,7 @@ snapshots:
     dependencies:
       ajv: 8.21.0
       ajv-formats: 3.0.1
-      fast-uri: 4.2.4
+      fast-uri: 4.2.5
 
   '@fastify/cors@11.4.3':
     dependencies:
@@ -6497,7 +6522,7 @@ snapshots:
       protobufjs: 7.6.6
       yargs: 17.7.3
 
-  '@iconify-json/simple-icons@1.2.108':
+  '@iconify-json/simple-icons@1.2.109':
     dependencies:
       '@iconify/types': 2.0.0
 
@@ -6619,7 +6644,7 @@ snapshots:
 
   '@iovalkey/commands@0.1.0': {}
 
-  '@isaacs/nonrecursive-glob-match@1.1.15': {}
+  '@isaacs/nonrecursive-glob-match@1.2.1': {}
 
   '@jridgewell/gen-mapping@0.3.13':
     dependencies:
@@ -6692,7 +6717,7 @@ snapshots:
       '@rushstack/terminal': 0.24.14(@types/node@26.6.13)
       '@rushstack/ts-command-line': 5.3.24(@types/node@26.6.13)
       diff: 8.0.4
-      minimatch: 11.0.35
+      minimatch: 11.0.38
       resolve: 1.22.14
       semver: 7.7.4
       source-map: 0.6.1
@@ -7495,7 +7520,7 @@ snapshots:
 
   '@types/luaparse@0.2.13': {}
 
-  '@types/luxon@3.7.6': {}
+  '@types/luxon@3.7.7': {}
 
   '@types/markdown-it@14.2.0':
     dependencies:
@@ -7673,17 +7698,17 @@ snapshots:
   '@vercel/cli-config@0.6.6':
     dependencies:
       xdg-app-paths: 5.1.0
-      zod: 4.7.3
+      zod: 4.7.4
 
   '@vercel/cli-exec@2.0.4':
     dependencies:
       execa: 5.1.1
 
-  '@vercel/functions@4.1.0(ws@8.23.1)':
+  '@vercel/functions@4.1.0(ws@8.23.4)':
     dependencies:
       '@vercel/oidc': 6.0.10
     optionalDependencies:
-      ws: 8.23.1
+      ws: 8.23.4
 
   '@vercel/oidc@6.0.10':
     dependencies:
@@ -7698,20 +7723,20 @@ snapshots:
   '@vitest/coverage-v8@5.1.2(vitest@5.1.2)':
     dependencies:
       '@bcoe/v8-coverage': 1.0.2
-      '@vitest/istanbul-lib-coverage': 2.2.0
-      '@vitest/istanbul-lib-report': 2.2.0
-      ast-v8-to-istanbul: 1.1.1
+      '@vitest/istanbul-lib-coverage': 2.3.0
+      '@vitest/istanbul-lib-report': 2.3.0
+      ast-v8-to-istanbul: 1.2.0
       magicast: 0.5.5
       obug: 3.0.0
       std-env: 4.3.0
       tinyrainbow: 3.2.1
       vitest: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
 
-  '@vitest/istanbul-lib-coverage@2.2.0': {}
+  '@vitest/istanbul-lib-coverage@2.3.0': {}
 
-  '@vitest/istanbul-lib-report@2.2.0':
+  '@vitest/istanbul-lib-report@2.3.0':
     dependencies:
-      '@vitest/istanbul-lib-coverage': 2.2.0
+      '@vitest/istanbul-lib-coverage': 2.3.0
 
   '@vitest/mocker@5.1.2(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))':
     dependencies:
@@ -7746,7 +7771,7 @@ snapshots:
       '@vue/shared': 3.5.49
       estree-walker: 2.0.2
       magic-string: 0.30.21
-      postcss: 8.5.35
+      postcss: 8.5.36
       source-map-js: 1.3.0
 
   '@vue/compiler-ssr@3.5.49':
@@ -7845,21 +7870,21 @@ snapshots:
   ajv@8.18.0:
     dependencies:
       fast-deep-equal: 3.1.5
-      fast-uri: 3.1.9
+      fast-uri: 3.1.10
       json-schema-traverse: 1.1.0
       require-from-string: 2.0.2
 
   ajv@8.20.0:
     dependencies:
       fast-deep-equal: 3.1.5
-      fast-uri: 3.1.9
+      fast-uri: 3.1.10
       json-schema-traverse: 1.1.0
       require-from-string: 2.0.2
 
   ajv@8.21.0:
     dependencies:
       fast-deep-equal: 3.1.5
-      fast-uri: 3.1.9
+      fast-uri: 3.1.10
       json-schema-traverse: 1.1.0
       require-from-string: 2.0.2
 
@@ -7908,7 +7933,7 @@ snapshots:
 
   assertion-error@2.0.1: {}
 
-  ast-v8-to-istanbul@1.1.1:
+  ast-v8-to-istanbul@1.2.0:
     dependencies:
       '@jridgewell/trace-mapping': 0.3.31
       estree-walker: 3.0.3
@@ -8063,7 +8088,7 @@ snapshots:
   call-bound@1.0.4:
     dependencies:
       call-bind-apply-helpers: 1.0.2
-      get-intrinsic: 1.3.2
+      get-intrinsic: 1.3.3
 
   ccount@2.0.1: {}
 
@@ -8086,7 +8111,7 @@ snapshots:
 
   chokidar@5.0.0:
     dependencies:
-      readdirp: 5.1.1
+      readdirp: 5.2.0
 
   chownr@1.1.4: {}
 
@@ -8184,12 +8209,12 @@ snapshots:
 
   cron@4.4.0:
     dependencies:
-      '@types/luxon': 3.7.6
+      '@types/luxon': 3.7.7
       luxon: 3.7.2
 
   cron@5.0.1:
     dependencies:
-      '@types/luxon': 3.7.6
+      '@types/luxon': 3.7.7
       luxon: 3.7.2
 
   croner@11.2.3: {}
@@ -8267,7 +8292,7 @@ snapshots:
     dependencies:
       call-bind-apply-helpers: 1.0.2
       es-errors: 1.3.0
-      gopd: 1.2.0
+      gopd: 1.2.1
 
   ee-first@1.1.1: {}
 
@@ -8436,7 +8461,7 @@ snapshots:
       '@fastify/merge-json-schemas': 0.2.2
       ajv: 8.21.0
       ajv-formats: 3.0.1
-      fast-uri: 4.2.4
+      fast-uri: 4.2.5
       json-schema-ref-resolver: 3.0.1
       rfdc: 1.4.1
 
@@ -8452,9 +8477,9 @@ snapshots:
     dependencies:
       fast-string-truncated-width: 3.0.3
 
-  fast-uri@3.1.9: {}
+  fast-uri@3.1.10: {}
 
-  fast-uri@4.2.4: {}
+  fast-uri@4.2.5: {}
 
   fast-wrap-ansi@0.2.4:
     dependencies:
@@ -8472,6 +8497,24 @@ snapshots:
       avvio: 9.3.1
       fast-json-stringify: 7.4.3
       find-my-way: 9.10.2
+      light-my-request: 6.8.4
+      pino: 10.4.0
+      process-warning: 5.1.1
+      rfdc: 1.4.1
+      secure-json-parse: 4.1.1
+      semver: 7.8.6
+      toad-cache: 3.7.4
+
+  fastify@5.12.13:
+    dependencies:
+      '@fastify/ajv-compiler': 4.0.9
+      '@fastify/error': 4.3.0
+      '@fastify/fast-json-stringify-compiler': 5.2.0
+      '@fastify/proxy-addr': 5.1.3
+      abstract-logging: 2.0.1
+      avvio: 9.3.1
+      fast-json-stringify: 7.4.3
+      find-my-way: 9.11.0
       light-my-request: 6.8.4
       pino: 10.4.0
       process-warning: 5.1.1
@@ -8530,6 +8573,12 @@ snapshots:
       fast-querystring: 1.1.2
       safe-regex2: 5.1.2
 
+  find-my-way@9.11.0:
+    dependencies:
+      fast-deep-equal: 3.1.5
+      fast-querystring: 1.1.2
+      safe-regex2: 5.1.2
+
   fix-dts-default-cjs-exports@1.0.1:
     dependencies:
       magic-string: 0.30.21
@@ -8546,7 +8595,7 @@ snapshots:
       package-manager-detector: 1.11.0
       parse-standard-args: 0.7.0
       tinyexec: 1.6.0
-      zod: 4.7.3
+      zod: 4.7.4
 
   forwarded@0.2.0: {}
 
@@ -8567,7 +8616,7 @@ snapshots:
 
   get-east-asian-width@1.7.0: {}
 
-  get-intrinsic@1.3.2:
+  get-intrinsic@1.3.3:
     dependencies:
       async-function: 1.0.0
       async-generator-function: 1.0.0
@@ -8578,7 +8627,7 @@ snapshots:
       function-bind: 1.1.2
       generator-function: 2.0.1
       get-proto: 1.0.1
-      gopd: 1.2.0
+      gopd: 1.2.1
       has-symbols: 1.1.0
       hasown: 2.0.4
       math-intrinsics: 1.1.0
@@ -8600,7 +8649,7 @@ snapshots:
     dependencies:
       picomatch: 4.0.7
 
-  gopd@1.2.0: {}
+  gopd@1.2.1: {}
 
   graceful-fs@4.2.12: {}
 
@@ -8620,7 +8669,7 @@ snapshots:
       comma-separated-tokens: 2.0.3
       hast-util-whitespace: 3.0.0
       html-void-elements: 3.0.0
-      mdast-util-to-hast: 13.3.0
+      mdast-util-to-hast: 13.3.2
       property-information: 7.3.1
       space-separated-tokens: 2.0.2
       stringify-entities: 4.0.5
@@ -8799,7 +8848,7 @@ snapshots:
       '@fastify/deepmerge': 3.2.4
       cookie: 2.0.2
       process-warning: 5.1.1
-      set-cookie-parser: 4.1.1
+      set-cookie-parser: 4.2.0
 
   lightningcss-android-arm64@1.33.0:
     optional: true
@@ -8877,7 +8926,7 @@ snapshots:
 
   long@5.3.2: {}
 
-  lru-cache@11.6.10: {}
+  lru-cache@11.6.12: {}
 
   luaparse@0.3.1: {}
 
@@ -8894,7 +8943,7 @@ snapshots:
   magicast@0.5.5:
     dependencies:
       '@babel/parser': 7.29.21
-      '@babel/types': 7.29.20
+      '@babel/types': 7.29.22
       source-map-js: 1.3.0
 
   mark.js@8.11.1: {}
@@ -8914,7 +8963,7 @@ snapshots:
 
   math-intrinsics@1.1.0: {}
 
-  mdast-util-to-hast@13.3.0:
+  mdast-util-to-hast@13.3.2:
     dependencies:
       '@types/hast': 3.0.5
       '@types/mdast': 4.0.4
@@ -8967,7 +9016,7 @@ snapshots:
 
   mimic-function@5.0.1: {}
 
-  miniflare@5.20261225.0(@types/node@26.6.13):
+  miniflare@5.20261225.2(@types/node@26.6.13):
     dependencies:
       '@cloudflare/workers-types': 5.20261225.1
       '@cspotcode/source-map-support': 0.8.1
@@ -8975,7 +9024,7 @@ snapshots:
       sharp: 0.35.5(@types/node@26.6.13)
       undici: 8.13.1
       workerd: 1.20261225.1
-      ws: 8.23.1
+      ws: 8.23.4
       youch: 4.1.0-beta.10
       zod: 4.6.6
     transitivePeerDependencies:
@@ -8983,28 +9032,12 @@ snapshots:
       - bufferutil
       - utf-8-validate
 
-  miniflare@5.20261225.1(@types/node@26.6.13):
+  minimatch@11.0.38:
     dependencies:
-      '@cloudflare/workers-types': 5.20261225.1
-      '@cspotcode/source-map-support': 0.8.1
-      '@types/ws': 8.5.10
-      sharp: 0.35.5(@types/node@26.6.13)
-      undici: 8.13.1
-      workerd: 1.20261225.1
-      ws: 8.23.1
-      youch: 4.1.0-beta.10
-      zod: 4.6.6
-    transitivePeerDependencies:
-      - '@types/node'
-      - bufferutil
-      - utf-8-validate
-
-  minimatch@11.0.35:
-    dependencies:
-      '@isaacs/nonrecursive-glob-match': 1.1.15
+      '@isaacs/nonrecursive-glob-match': 1.2.1
       brace-expansion: 5.1.6
 
-  minisearch@7.3.0: {}
+  minisearch@7.3.1: {}
 
   mitt@3.0.1: {}
 
@@ -9245,15 +9278,15 @@ snapshots:
 
   playwright-core@1.66.1: {}
 
-  postcss-load-config@6.0.1(jiti@2.7.0)(postcss@8.5.35)(yaml@2.9.1):
+  postcss-load-config@6.0.1(jiti@2.7.0)(postcss@8.5.36)(yaml@2.9.1):
     dependencies:
       lilconfig: 3.1.5
     optionalDependencies:
       jiti: 2.7.0
-      postcss: 8.5.35
+      postcss: 8.5.36
       yaml: 2.9.1
 
-  postcss@8.5.35:
+  postcss@8.5.36:
     dependencies:
       nanoid: 3.3.20
       picocolors: 1.1.1
@@ -9338,7 +9371,7 @@ snapshots:
       string_decoder: 1.4.0
       util-deprecate: 1.0.2
 
-  readdirp@5.1.1: {}
+  readdirp@5.2.0: {}
 
   readline-sync@1.4.10: {}
 
@@ -9593,7 +9626,7 @@ snapshots:
     transitivePeerDependencies:
       - supports-color
 
-  set-cookie-parser@4.1.1: {}
+  set-cookie-parser@4.2.0: {}
 
   setprototypeof@1.2.0: {}
 
@@ -9658,14 +9691,14 @@ snapshots:
     dependencies:
       call-bound: 1.0.4
       es-errors: 1.3.0
-      get-intrinsic: 1.3.2
+      get-intrinsic: 1.3.3
       object-inspect: 1.14.0
 
   side-channel-weakmap@1.0.2:
     dependencies:
       call-bound: 1.0.4
       es-errors: 1.3.0
-      get-intrinsic: 1.3.2
+      get-intrinsic: 1.3.3
       object-inspect: 1.14.0
       side-channel-map: 1.0.1
 
@@ -9944,7 +9977,7 @@ snapshots:
 
   tslib@2.9.1: {}
 
-  tsup@9.0.0(@microsoft/api-extractor@7.61.4(@types/node@26.6.13))(jiti@2.7.0)(postcss@8.5.35)(typescript@6.0.3)(yaml@2.9.1):
+  tsup@9.0.0(@microsoft/api-extractor@7.61.4(@types/node@26.6.13))(jiti@2.7.0)(postcss@8.5.36)(typescript@6.0.3)(yaml@2.9.1):
     dependencies:
       bundle-require: 5.1.0(esbuild@0.28.2)
       cac: 7.1.1
@@ -9955,7 +9988,7 @@ snapshots:
       joycon: 3.1.1
       obug: 3.0.0
       picocolors: 1.1.1
-      postcss-load-config: 6.0.1(jiti@2.7.0)(postcss@8.5.35)(yaml@2.9.1)
+      postcss-load-config: 6.0.1(jiti@2.7.0)(postcss@8.5.36)(yaml@2.9.1)
       resolve-from: 5.0.0
       rollup: 4.71.1
       source-map-js: 1.3.0
@@ -9965,7 +9998,7 @@ snapshots:
       tree-kill: 1.2.2
     optionalDependencies:
       '@microsoft/api-extractor': 7.61.4(@types/node@26.6.13)
-      postcss: 8.5.35
+      postcss: 8.5.36
       typescript: 6.0.3
     transitivePeerDependencies:
       - jiti
@@ -10094,7 +10127,7 @@ snapshots:
   vite@5.4.21(@types/node@26.6.13)(lightningcss@1.33.0):
     dependencies:
       esbuild: 0.21.5
-      postcss: 8.5.35
+      postcss: 8.5.36
       rollup: 4.71.1
     optionalDependencies:
       '@types/node': 26.6.13
@@ -10105,7 +10138,7 @@ snapshots:
     dependencies:
       lightningcss: 1.33.0
       picomatch: 4.0.7
-      postcss: 8.5.35
+      postcss: 8.5.36
       rolldown: 1.6.0
       tinyglobby: 0.2.17
     optionalDependencies:
@@ -10116,11 +10149,11 @@ snapshots:
       napi-windows-process-start-time: 0.1.0
       yaml: 2.9.1
 
-  vitepress@1.6.4(@algolia/client-search@5.68.0)(@types/node@26.6.13)(lightningcss@1.33.0)(postcss@8.5.35)(search-insights@2.17.3)(typescript@6.0.3):
+  vitepress@1.6.4(@algolia/client-search@5.68.0)(@types/node@26.6.13)(lightningcss@1.33.0)(postcss@8.5.36)(search-insights@2.17.3)(typescript@6.0.3):
     dependencies:
       '@docsearch/css': 3.8.2
       '@docsearch/js': 3.8.2(@algolia/client-search@5.68.0)(search-insights@2.17.3)
-      '@iconify-json/simple-icons': 1.2.108
+      '@iconify-json/simple-icons': 1.2.109
       '@shikijs/core': 2.5.0
       '@shikijs/transformers': 2.5.0
       '@shikijs/types': 2.5.0
@@ -10132,12 +10165,12 @@ snapshots:
       '@vueuse/integrations': 12.8.2(focus-trap@7.8.0)(typescript@6.0.3)
       focus-trap: 7.8.0
       mark.js: 8.11.1
-      minisearch: 7.3.0
+      minisearch: 7.3.1
       shiki: 2.5.0
       vite: 5.4.21(@types/node@26.6.13)(lightningcss@1.33.0)
       vue: 3.5.49(typescript@6.0.3)
     optionalDependencies:
-      postcss: 8.5.35
+      postcss: 8.5.36
     transitivePeerDependencies:
       - '@algolia/client-search'
       - '@types/node'
@@ -10222,24 +10255,26 @@ snapshots:
 
   workerd@1.20261225.1:
     optionalDependencies:
+      '@cloudflare/workerd-darwin-64': 1.20261225.1
+      '@cloudflare/workerd-darwin-arm64': 1.20261225.1
       '@cloudflare/workerd-linux-64': 1.20261225.1
       '@cloudflare/workerd-linux-arm64': 1.20261225.1
+      '@cloudflare/workerd-windows-64': 1.20261225.1
 
-  wrangler@4.178.0(@types/node@26.6.13)(vitest@5.1.2):
+  wrangler@4.180.0(@types/node@26.6.13)(vitest@5.1.2)(workerd@1.20261225.1):
     dependencies:
       '@cloudflare/kv-asset-handler': 0.5.1
       '@cloudflare/unenv-preset': 2.16.2(unenv@2.0.0-rc.24)(workerd@1.20261225.1)
       '@cloudflare/workers-types': 5.20261225.1
-      '@cloudflare/workers-utils': 0.68.0(vitest@5.1.2)
+      '@cloudflare/workers-utils': 0.70.0(vitest@5.1.2)
       '@cspotcode/source-map-support': 0.8.1
       '@types/yargs': 17.0.24
       devtools-protocol: 0.0.1182435
       esbuild: 0.28.2
-      miniflare: 5.20261225.0(@types/node@26.6.13)
+      miniflare: 5.20261225.2(@types/node@26.6.13)
       path-to-regexp: 6.3.0
       undici: 8.13.1
       unenv: 2.0.0-rc.24
-      workerd: 1.20261225.1
     optionalDependencies:
       fsevents: 2.3.3
     transitivePeerDependencies:
@@ -10248,6 +10283,7 @@ snapshots:
       - kerberos
       - utf-8-validate
       - vitest
+      - workerd
 
   wrap-ansi@10.0.2:
     dependencies:
@@ -10262,7 +10298,7 @@ snapshots:
 
   wrappy@1.0.2: {}
 
-  ws@8.23.1: {}
+  ws@8.23.4: {}
 
   xdg-app-paths@5.1.0:
     dependencies:
@@ -10319,6 +10355,6 @@ snapshots:
 
   zod@4.6.6: {}
 
-  zod@4.7.3: {}
+  zod@4.7.4: {}
 
   zwitch@2.0.4: {}
