@@ -76,7 +76,7 @@ describe.each(bothOrders(withNewest("added-semaphores")))("first %s, then %s", (
 });
 
 // The other files test the locks and terms of older releases.
-describe.each(bothOrders(withNewest("0.8.0")))("first %s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("0.9.0")))("first %s, then %s", (first, second) => {
   it("`status` and `release` find the lock that --min-hold has left", async () => {
     const prefix = { REDLATCH_KEY_PREFIX: "shop:" };
     const ran = await run(first, "run --min-hold 1m job", "echo $REDLATCH_RESOURCE", prefix);
@@ -107,7 +107,7 @@ describe.each(bothOrders(withNewest("0.8.0")))("first %s, then %s", (first, seco
   });
 });
 
-it.each(bothOrders(withNewest("0.8.0")))(
+it.each(bothOrders(withNewest("0.9.0")))(
   "the locks and permits of %s appear in `list` of %s",
   async (first, second) => {
     const holder = start(first, { owner: "one" });

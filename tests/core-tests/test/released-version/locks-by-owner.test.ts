@@ -46,7 +46,7 @@ describe.each(withNewest("moved-tombstones"))("locks by owner beside %s", (relea
   });
 });
 
-describe.each(bothOrders(withNewest("0.8.0")))("%s, then %s", (first, second) => {
+describe.each(bothOrders(withNewest("0.9.0")))("%s, then %s", (first, second) => {
   const readValues = () =>
     Promise.all(servers().map((server) => server.command("GET", "lock:page")));
 

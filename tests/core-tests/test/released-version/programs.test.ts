@@ -43,6 +43,18 @@ it.each([
     },
   ],
   [
+    "work that stops early",
+    "stopped-work-calls",
+    {
+      "a refused call": { code: "RESOURCE_HELD", workStarted: false },
+      "a refused call inside work": { code: "RESOURCE_HELD", workStarted: true },
+      "work that stops after a loss": { code: "LEASE_LOST", workError: "AbortError" },
+      "work that stops at maxHoldMs": { code: "HOLD_LIMIT", workError: "AbortError" },
+      "work that returns early at the caller's signal": { code: "ABORTED", value: "half" },
+      "work that stops at close": { code: "CLOSED", workError: "AbortError" },
+    },
+  ],
+  [
     "semaphores and read-write locks",
     "shared-lock-calls",
     { "read beside a reader": { ran: true, value: 1 } },

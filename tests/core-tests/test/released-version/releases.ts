@@ -17,8 +17,8 @@ const COMMITS = {
   "added-once": "b09746d3cc990701ced7688a0ba6184679dc39dc",
   /** Format 4: the key of a moved tombstone. Also the present names of lines and channels, and weights. */
   "moved-tombstones": "4f270e2e1f725d8ca33a8a42c9064b397fe72a2b",
-  "0.8.0": "cfc2418e18f6877a48c8e549655d0649ce0326a7",
   "0.9.0": "11cbf4d495173968c30271e0a77688af3aad497a",
+  "0.10.0": "33fba7ecd78a05bbb3de384e576f4287ede687d5",
 };
 
 export type Release = keyof typeof COMMITS;
@@ -27,7 +27,7 @@ export type Version = Release | "current";
 export const RELEASES = Object.keys(COMMITS) as readonly Release[];
 
 /** For programs: those that follow the manual of this release must keep working. A new release does not replace it. */
-export const BASELINE: Release = "0.9.0";
+export const BASELINE: Release = "0.10.0";
 
 /** Every test of rolling deployments and stored data runs these releases, unless they are older than its feature. */
 const ALWAYS_TESTED: readonly Release[] = [BASELINE, ...RELEASES.slice(-2)];

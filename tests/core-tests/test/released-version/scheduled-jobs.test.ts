@@ -20,7 +20,7 @@ const { runCleanup } = await runBlock<{
 const runOldRecipe = (redlock: Redlock, job: Job) =>
   redlock.tryUsing("cleanup", { minHoldMs: 30_000, ttlMs: 30_000, outageWaitMs: 8_000 }, job);
 
-describe.each(withNewest("0.8.0"))("scheduled jobs beside %s", (release) => {
+describe.each(withNewest("0.9.0"))("scheduled jobs beside %s", (release) => {
   async function deploy() {
     const old: Copy = await import(pathToFileURL(builds.program(release, "copy")).href);
     const deployment = new Deployment(3);
@@ -67,7 +67,7 @@ describe.each(withNewest("0.8.0"))("scheduled jobs beside %s", (release) => {
   });
 });
 
-describe.each(bothOrders(withNewest("0.8.0")))("runScheduled of %s, then of %s", (...versions) => {
+describe.each(bothOrders(withNewest("0.9.0")))("runScheduled of %s, then of %s", (...versions) => {
   async function deploy() {
     const deployment = new Deployment(3);
     async function createMachine(version: Version) {
@@ -102,7 +102,7 @@ describe.each(bothOrders(withNewest("0.8.0")))("runScheduled of %s, then of %s",
   });
 });
 
-describe.each(bothOrders(withNewest("0.8.0")))("with a guard, %s and then %s", (...versions) => {
+describe.each(bothOrders(withNewest("0.9.0")))("with a guard, %s and then %s", (...versions) => {
   it("a machine that waits for a stalled Redis does not repeat the run of the other version", async () => {
     const [first, second]: Copy[] = await Promise.all(
       versions.map((version) => import(pathToFileURL(builds.program(version, "copy")).href)),
