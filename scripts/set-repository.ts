@@ -6,6 +6,9 @@ import { inRepository, readJson, repositoryAddress } from "./repository.mjs";
 // Writes the address of the repository to the manifests and READMEs of the published packages. npm compares it with the
 // repository of the workflow that publishes, and readers need it for links to files that the package does not contain.
 
+/** A page that a README names by its path from the root, because its package does not contain it. */
+const NAMED_PAGE = /(?<!\[)`([\w/-]+\.md(?:#[\w-]+)?)`/g;
+
 /** Lists the folders of the published packages, from the root. */
 function publishedFolders(): string[] {
   const packages = readdirSync(inRepository("packages")).map((name) => `packages/${name}`);
@@ -32,14 +35,13 @@ function writeAddress(folder: string, address: string): void {
 
 function completeLinks(folder: string, address: string): void {
   const path = inRepository(join(folder, "README.md"));
-  const text = readFileSync(path, "utf8").replace(
-    /\]\((?!https?:|#)([^)]+)\)/g,
-    (_, target: string) => {
+  const text = readFileSync(path, "utf8")
+    .replace(/\]\((?!https?:|#)([^)]+)\)/g, (_, target: string) => {
       // The other address is a page around the picture.
       const view = target.endsWith(".png") ? "raw" : "blob";
       return `](${address}/${view}/main/${posix.join(folder, target)})`;
-    },
-  );
+    })
+    .replace(NAMED_PAGE, (name, page: string) => `[${name}](${address}/blob/main/${page})`);
   writeFileSync(path, text);
 }
 
