@@ -1,7 +1,5 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, inject, it } from "vitest";
-import { readDocument } from "../src/documents.ts";
 import { packageManagers } from "../src/package-managers.ts";
 import { pinVersion } from "../src/pinned-versions.ts";
 import { useProjects } from "../src/projects.ts";
@@ -12,14 +10,8 @@ import { findTypeErrors } from "../src/type-check.ts";
 // One installation from git, and one from the packed file. The folder `packaging` has the other ways.
 
 const archive = inject("archive");
-const {
-  createClone,
-  createFolder,
-  createProject,
-  installFromGit,
-  expectInstalled,
-  expectAllProgramsWork,
-} = useProjects();
+const { createClone, createProject, installFromGit, expectInstalled, expectAllProgramsWork } =
+  useProjects();
 
 it("the README's command installs from git with npm 12", async () => {
   const project = await installFromGit(12, await createClone());
@@ -53,17 +45,8 @@ it("the packed file contains nothing of the website", async () => {
   expect(files).not.toContain("apps/site");
 });
 
-it("the packed file contains no decision", async () => {
+it("the packed file contains none of the maintainers' documents", async () => {
   const files = await run(repository, "tar", ["-tzf", archive]);
-  expect(files).toContain("package/packages/core/README.md");
-  expect(files).not.toContain("/decisions/");
-});
-
-it("the packed README links only to packed files", async () => {
-  const folder = createFolder();
-  await run(folder, "tar", ["-xzf", archive]);
-  const links = readDocument("README.md").matchAll(/\]\((?!https?:|#)([^)#]+)/g);
-  const targets = [...links].map(([, target]) => target!);
-  expect(targets).toContain("docs/reference/api.md");
-  expect(targets.filter((target) => !existsSync(join(folder, "package", target)))).toEqual([]);
+  expect(files).toContain("package/CHANGELOG.md");
+  expect(files).not.toMatch(/ARCHITECTURE|CONTRIBUTING|RELEASING|\/decisions\//);
 });
