@@ -929,6 +929,9 @@ importers:
       fast-check:
         specifier: 5.0.1
         version: 5.0.1
+      fastify:
+        specifier: ^5.12.13
+        version: 5.12.13
       fastq:
         specifier: ^1.20.5
         version: 1.20.5

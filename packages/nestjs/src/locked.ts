@@ -31,7 +31,7 @@ import { wrapMethod } from "./wrap-method.ts";
  * import { Locked } from "@redlatch/nestjs";
  *
  * export class InvoiceService {
- *   @Locked((id) => `invoice:${id}`, { waitMs: 2_000 })
+ *   @Locked((id) => `invoice:${id}`)
  *   async render(id: string): Promise<void> {
  *     console.log(`No other process renders invoice ${id} now.`);
  *   }

@@ -1,7 +1,7 @@
 import { format } from "node:util";
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
-import { freePort, spawnScript, startServers } from "@redlatch/test-servers";
+import { editText, freePort, spawnScript, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
@@ -37,7 +37,8 @@ async function setUp() {
 it("the Express service logs why it responds with 503", async () => {
   const { server, refuseWrites } = await setUp();
   await refuseWrites();
-  const listen = (code: string) => `${code} redlock.on("nodeFailed", () => {});`;
+  const listen = (code: string) =>
+    `${editText(code, ["{ owner }", "{ owner, waitMs: 0 }"])} redlock.on("nodeFailed", () => {});`;
   const port = await freePort();
   const env = { REDIS_URL: server.url, PORT: String(port) };
   const folder = `${import.meta.dirname}/../../.cache/docs/logged-errors`;

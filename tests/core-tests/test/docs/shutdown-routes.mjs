@@ -3,7 +3,7 @@ import { once, ReadWriteLock, Semaphore } from "@redlatch/core";
 
 const WORK_MS = 100;
 
-/** Adds a route for each kind of request to the Express recipe. Requests report their start, and outlast SIGTERM. */
+/** Adds a route for each kind of request to the complete service. Requests report their start, and outlast SIGTERM. */
 export function addRoutes(app, redlock) {
   const stopping = new Promise((resolve) => process.once("SIGTERM", resolve));
   const work = async (lease) => {
@@ -37,6 +37,6 @@ export function addRoutes(app, redlock) {
   app.post("/jobs/:kind/:id", async ({ params }, response) => {
     console.log("started");
     await kinds[params.kind](params.id);
-    response.end();
+    return response.send();
   });
 }

@@ -77,15 +77,15 @@ function listSources({ platform, client }: Setup): Record<string, string> {
   const folder = join(repository, "tests/install/nestjs/project");
   const ours = readdirSync(folder).map((file) => [file, readFileSync(join(folder, file), "utf8")]);
   const readBlock = (file: string) => readProgram("docs/guides/nestjs.md", file);
-  const unchanged = [
-    "http-errors.ts",
-    "http-shutdown.ts",
-    "invoice.service.ts",
-    "without-redis.ts",
-  ];
+  const unchanged = ["http-errors.ts", "http-shutdown.ts", "without-redis.ts"];
   return {
     ...Object.fromEntries([...ours, ...unchanged.map((file) => [file, readBlock(file)])]),
     "adapter.ts": `export { ${platform}Adapter as Adapter } from "@nestjs/platform-${platform.toLowerCase()}";`,
+    // The test waits for a 409 and a 503, which would each take 15 seconds.
+    "invoice.service.ts": editText(readBlock("invoice.service.ts"), [
+      /(@Locked\(.*)\)/,
+      "$1, { waitMs: 2_000 })",
+    ]),
     "cleanup.service.ts": editText(
       readBlock("cleanup.service.ts"),
       ["EVERY_MINUTE", "EVERY_SECOND"],
