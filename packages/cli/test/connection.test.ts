@@ -136,3 +136,19 @@ it("Upstash's token goes only to its own database", () => {
   });
   expect(() => findAddresses({ nodes: "https://b" }, environment)).toThrow("needs its token");
 });
+
+it("without Upstash's URL, its token goes to an address only if there is no other", () => {
+  const environment = { UPSTASH_REDIS_REST_TOKEN: "t" };
+  expect(findAddresses({ nodes: "https://a" }, environment).addresses[0]?.options).toEqual({
+    password: "t",
+  });
+  expect(() => findAddresses({ nodes: "https://a,https://b" }, environment)).toThrow(
+    "needs its token",
+  );
+});
+
+it("rediss+sentinel:// names a master behind Sentinel, with TLS", () => {
+  expect(findAddresses({ nodes: "rediss+sentinel://a/main" }, {}).addresses).toMatchObject([
+    { kind: "sentinel", host: "a", port: 26379, target: "main", usesTls: true },
+  ]);
+});
