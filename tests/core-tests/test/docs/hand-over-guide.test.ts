@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { createInterface } from "node:readline";
+import { fileURLToPath } from "node:url";
 import { Redlock } from "@redlatch/core";
 import { ioredisNode } from "@redlatch/ioredis";
 import {
-  editText,
   pollUntil,
   type RealServer,
   type ScriptProcess,
@@ -78,6 +78,31 @@ async function scriptsOn(resource: string): Promise<{ who: string; what: string 
   });
 }
 
+/** Builds a program that forks itself with the guide's `buildInChild`. The child runs `work` in the guide's `buildReport`. */
+async function buildParentAndChild(resource: string, work: string): Promise<URL> {
+  const receiver = await buildProgram(GUIDE, "hand-over.ts");
+  const main = `
+    import { setTimeout as sleep } from "node:timers/promises";
+    import { Redis } from "ioredis";
+    import { Redlock } from "redlatch";
+    import { ioredisNode } from "redlatch/ioredis";
+    import { buildReport } from ${JSON.stringify(fileURLToPath(receiver))};
+
+    const redis = new Redis(process.env.REDIS_URLS);
+    const redlock = new Redlock([ioredisNode(redis)], { nodeTimeoutMs: 3_000 });
+    if (process.send) {
+      const [handle] = await once(process, "message");
+      await buildReport(redlock, handle, async () => { ${work} });
+    } else {
+      const lease = await redlock.acquire("${resource}", { ttlMs: 15_000 });
+      const built = buildInChild(import.meta.filename, lease.handOver());
+      console.log("handed over");
+      await built;
+    }
+    redis.disconnect();`;
+  return buildProgram(GUIDE, "child-process.ts", (code) => code + main);
+}
+
 function run(file: URL) {
   const env = { REDIS_URLS: pool.servers.map(({ url }) => url).join(",") };
   const child = spawnScript(file, [], env);
@@ -92,12 +117,12 @@ function run(file: URL) {
 }
 
 it("the guide's hand-over to a child process leaves no gap, and only one side extends and releases", async () => {
-  const { ended, heard } = run(await buildProgram(GUIDE, "child-process.ts"));
+  const { ended, heard } = run(await buildParentAndChild("report:weekly", "await sleep(6_000);"));
   expect(await heard()).toBe("handed over");
   // The giver has left its scope.
   expect(await other.tryAcquire("report:weekly")).toBeNull();
-  // "released": the key was there until then, and with an expired one nothing brings it back.
-  expect(await ended).toEqual({ code: 0, complaints: "", said: ["handed over", "released"] });
+  // The child would fail if its key had expired before the release.
+  expect(await ended).toEqual({ code: 0, complaints: "", said: ["handed over"] });
 
   const all = await scriptsOn("report:weekly");
   // An attempt whose answers come late is undone, and repeated.
@@ -117,29 +142,16 @@ it("the guide's hand-over to a child process leaves no gap, and only one side ex
   expect(after.map(({ what }) => what).join(" ")).toMatch(/^(extend )+release( release)*$/);
 });
 
-it("the guide's hand-over to a child process fails, and leaves no process behind, if its lock is taken", async () => {
-  await using _lease = await other.acquire("report:taken", { ttlMs: 120_000 });
-  const edit = (code: string) =>
-    editText(code, ['"report:weekly"', '"report:taken", { waitMs: 0 }']);
-  // A child inherits the output of its parent, which closes only when both have ended.
-  const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
-  expect(await ended).toMatchObject({ code: 1, said: [] });
-});
-
-it("the guide's hand-over to a child process fails if the work of the child fails", async () => {
-  const edit = (code: string) =>
-    editText(code, ["report:weekly", "report:failing"], ["signal.throwIfAborted();", "throw 1;"]);
-  const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
-  expect(await ended).toMatchObject({ code: 1, said: ["handed over", "released"] });
+it("the guide's hand-over to a child process fails, and releases the lock, if the work of the child fails", async () => {
+  const { ended } = run(await buildParentAndChild("report:failing", "throw 1;"));
+  const complaints = expect.stringContaining("the child exited with 1");
+  expect(await ended).toMatchObject({ code: 1, complaints });
+  expect(await other.inspect("report:failing")).toHaveProperty("verdict", "free");
 });
 
 it("the guide's hand-over to a child process fails if only the release finds that the lock was lost", async () => {
-  const edit = (code: string) =>
-    editText(
-      code,
-      ["report:weekly", "report:lost"],
-      ["await report(lease.signal);", 'await clients[0].del("lock:report:lost");'],
-    );
-  const { ended } = run(await buildProgram(GUIDE, "child-process.ts", edit));
-  expect(await ended).toMatchObject({ code: 1, said: ["handed over", "expired"] });
+  const { ended } = run(
+    await buildParentAndChild("report:lost", 'await redis.del("lock:report:lost");'),
+  );
+  expect(await ended).toMatchObject({ code: 1, complaints: expect.stringContaining("LEASE_LOST") });
 });
