@@ -1,10 +1,10 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vitepress";
-import { inRepository, repositoryAddress } from "../../../scripts/repository.mjs";
 import { basePath } from "../src/base-path.ts";
 import { copiedFiles, copyOf, rewriteLinks } from "../src/links.ts";
 import { excludedFiles, pageOf } from "../src/pages.ts";
+import { inRepository, repositoryAddress } from "../src/repository.ts";
 import { resolveVueForPages } from "../src/resolve-vue.ts";
 import { search } from "../src/search.ts";
 import { sidebar } from "../src/sidebar.ts";

@@ -1,9 +1,9 @@
 import { readdirSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import type { MarkdownRenderer } from "vitepress";
-import { inRepository } from "../../../scripts/repository.mjs";
 import { basePath } from "./base-path.ts";
 import { pageOf } from "./pages.ts";
+import { inRepository } from "./repository.ts";
 
 /** The address of the playground, which is a page of its own and not made by VitePress. */
 const playground = `${basePath}playground/`;

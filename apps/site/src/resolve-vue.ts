@@ -1,5 +1,5 @@
 import type { Plugin } from "vite";
-import { inRepository } from "../../../scripts/repository.mjs";
+import { inRepository } from "./repository.ts";
 
 /**
  * VitePress compiles each page to a module that imports Vue. Most pages lie outside this package and would not find it,

@@ -139,6 +139,15 @@ it("`pnpm typecheck` passes without a build, and finds faults in packages and ap
   await expect(checked).rejects.toThrow(/node-cron\/src\/main\.ts.*TS2322/);
 });
 
+it("`pnpm build` in apps/site needs no other build, and does not warn about the target", async () => {
+  const printed = await shell(
+    "rm -rf dist apps/*/dist packages/*/dist && cd apps/site && pnpm build 2>&1",
+  );
+  expect(printed).toContain("build complete");
+  expect(printed).not.toContain("Unrecognized target");
+  expect(existsSync(join(clone, "apps/site/dist/playground/index.html"))).toBe(true);
+});
+
 it("`pnpm build` builds all packages and apps", async () => {
   await shell("rm -rf dist apps/*/dist packages/*/dist && pnpm build");
   const folders = [...published, "apps/node-cron", "apps/site"];
