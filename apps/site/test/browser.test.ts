@@ -1,6 +1,7 @@
 import { requireProgram } from "@redlatch/test-servers";
 import { type Browser, chromium, type Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from "vitest";
+import { errorCodes, unreachableReasons } from "./error-names.ts";
 import { ADDRESS, fileAt, pages, readPage, serveTo } from "./website.ts";
 
 describe("the website in Chromium", () => {
@@ -34,6 +35,16 @@ describe("the website in Chromium", () => {
     await page.waitForFunction(() => "__vue_app__" in document.querySelector("#app")!);
   }
 
+  /** Types a query into the open search, and returns the titles of the hits. */
+  async function searchFor(query: string): Promise<string[]> {
+    // The hits of the previous query stay until the new ones replace them.
+    await page.getByRole("searchbox").fill("");
+    await page.getByRole("option").first().waitFor({ state: "detached" });
+    await page.getByRole("searchbox").fill(query);
+    await page.getByRole("option").first().waitFor();
+    return page.getByRole("option").allInnerTexts();
+  }
+
   it("the search finds a page, by keyboard alone", async () => {
     await open();
     await page.keyboard.press("Control+k");
@@ -51,10 +62,38 @@ describe("the website in Chromium", () => {
   it("the search for cron finds the guide to scheduled jobs", async () => {
     await open();
     await page.keyboard.press("Control+k");
-    await page.getByRole("searchbox").fill("cron");
-    await page.getByRole("option").first().waitFor();
-    const results = await page.getByRole("option").allInnerTexts();
-    expect(results).toContainEqual(expect.stringMatching(/Scheduled jobs\s*$/));
+    expect(await searchFor("cron")).toContainEqual(expect.stringMatching(/Scheduled jobs\s*$/));
+  });
+
+  it.each([...errorCodes, ...unreachableReasons])(
+    "the search for %s lists Handling errors among its first three hits",
+    async (name) => {
+      await open();
+      await page.keyboard.press("Control+k");
+      const lowerCase = name.toLowerCase();
+      for (const query of new Set([name, lowerCase, lowerCase.replaceAll("_", " ")])) {
+        const hits = await searchFor(query);
+        expect.soft(hits.slice(0, 3).join(), query).toContain("Handling errors");
+      }
+    },
+  );
+
+  it("the search recognises an error code in a pasted line and in the name of its class", async () => {
+    await open();
+    await page.keyboard.press("Control+k");
+    for (const query of ["code: 'LEASE_LOST',", "`RESOURCE_HELD`", "ResourceHeldError"]) {
+      const hits = await searchFor(query);
+      expect.soft(hits.slice(0, 3).join(), query).toContain("Handling errors");
+    }
+  });
+
+  it("the search does not prefer Handling errors for a query that only resembles a code or reason", async () => {
+    await open();
+    await page.keyboard.press("Control+k");
+    for (const query of ["lease", "close", "paused", "pause after a restart"]) {
+      const [first] = await searchFor(query);
+      expect.soft(first, query).not.toContain("Handling errors");
+    }
   });
 
   it("the dark mode stays on the next page", async () => {
