@@ -2,6 +2,7 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { defineConfig } from "vitepress";
 import { basePath } from "../src/base-path.ts";
+import { addImageSizes, readImageSize } from "../src/images.ts";
 import { copiedFiles, copyOf, rewriteLinks } from "../src/links.ts";
 import { excludedFiles, pageOf } from "../src/pages.ts";
 import { inRepository, repositoryAddress } from "../src/repository.ts";
@@ -40,6 +41,7 @@ export default defineConfig({
     languageAlias: { crontab: "sh" },
     config(markdown) {
       rewriteLinks(markdown, repository);
+      addImageSizes(markdown);
       markWideTables(markdown);
       // Vue drops a line break between two elements, which would join their words.
       markdown.renderer.rules["softbreak"] = () => " ";
@@ -47,7 +49,7 @@ export default defineConfig({
   },
 
   themeConfig: {
-    logo: "/icon.svg",
+    logo: { src: "/icon.svg", ...readImageSize(inRepository("apps/playground/public/icon.svg")) },
     nav: [
       { text: "Guide", link: "/getting-started" },
       { text: "Reference", link: "/reference/api" },

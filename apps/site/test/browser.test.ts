@@ -30,7 +30,7 @@ describe("the website in Chromium", () => {
 
   /** Opens a page and waits until its scripts run. */
   async function open(path = ""): Promise<void> {
-    await page.goto(ADDRESS + path);
+    await page.goto(ADDRESS + path, { waitUntil: "domcontentloaded" });
     // Vue sets this when it has taken over the page.
     await page.waitForFunction(() => "__vue_app__" in document.querySelector("#app")!);
   }
@@ -43,6 +43,19 @@ describe("the website in Chromium", () => {
     await page.getByRole("searchbox").fill(query);
     await page.getByRole("option").first().waitFor();
     return page.getByRole("option").allInnerTexts();
+  }
+
+  /** Holds back the responses to all requests for images. Returns a function that sends them and awaits the images. */
+  async function holdBackImages(): Promise<() => Promise<void>> {
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    await page.route("**/*", async (route) => {
+      if (route.request().resourceType() === "image") await released;
+      await route.fallback();
+    });
+    return async () => {
+      release();
+      await page.evaluate(() => Promise.all([...document.images].map((image) => image.decode())));
+    };
   }
 
   it("the search finds a page, by keyboard alone", async () => {
@@ -94,6 +107,53 @@ describe("the website in Chromium", () => {
       const [first] = await searchFor(query);
       expect.soft(first, query).not.toContain("Handling errors");
     }
+  });
+
+  describe.each([
+    { width: 1280, colorScheme: "light" },
+    { width: 390, colorScheme: "dark" },
+  ] as const)("at a width of $width pixels, in $colorScheme mode", ({ width, colorScheme }) => {
+    beforeEach(async () => {
+      await page.setViewportSize({ width, height: 800 });
+      await page.emulateMedia({ colorScheme });
+    });
+
+    it("a link to a heading below the charts shows that heading, even if they load late", async () => {
+      const [, anchor] = /<img [^>]*>(?!.*<img ).*?<h\d id="([^"]+)"/s.exec(
+        readPage("why/comparison.html"),
+      )!;
+      const loadImages = await holdBackImages();
+      await open(`why/comparison.html#${anchor}`);
+      // Chromium can make up for a shift by scrolling, which would hide the fault.
+      await page.addStyleTag({ content: "* { overflow-anchor: none }" });
+      await page.waitForFunction(() => scrollY > 0);
+      await loadImages();
+      const { y } = (await page.locator(`[id="${anchor}"]`).boundingBox())!;
+      expect(y).toBeGreaterThan(0);
+      expect(y).toBeLessThan(200);
+    });
+
+    it.each(pages.filter((name) => /class="[^"]*\bvp-doc\b.*<img /s.test(readPage(name))))(
+      "images reserve their size, and keep their proportions: %s",
+      async (name) => {
+        const measureImages = () =>
+          page.evaluate(() =>
+            [...document.images].map(({ alt, width, height, naturalWidth, naturalHeight }) => ({
+              box: { alt, width, height },
+              proportionalHeight: (width * naturalHeight) / naturalWidth,
+            })),
+          );
+        const loadImages = await holdBackImages();
+        await open(name);
+        const before = await measureImages();
+        await loadImages();
+        const after = await measureImages();
+        expect(before.map(({ box }) => box)).toEqual(after.map(({ box }) => box));
+        for (const { box, proportionalHeight } of after) {
+          expect(Math.abs(box.height - proportionalHeight), box.alt).toBeLessThan(1);
+        }
+      },
+    );
   });
 
   it("the dark mode stays on the next page", async () => {
