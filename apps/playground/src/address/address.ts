@@ -7,6 +7,11 @@ export interface Address {
   readonly story?: string | undefined;
   readonly settings: Settings;
   readonly interventions: readonly Intervention[];
+  /**
+   * How many steps of the story were told before the first intervention. Its time does not say that, because the
+   * cluster's time stands still while a step waits for the viewer.
+   */
+  readonly told?: number | undefined;
   readonly speed?: string | undefined;
 }
 
@@ -25,6 +30,7 @@ export function parseAddress(hash: string): Address {
     const value = Number(parameters.get(name));
     return Number.isInteger(value) && value >= least && value <= most ? [[name, value]] : [];
   });
+  const told = parameters.get("told") ?? "";
   return {
     story: parameters.get("story") ?? undefined,
     settings: {
@@ -34,12 +40,13 @@ export function parseAddress(hash: string): Address {
       restartGuard: parameters.has("restartGuard"),
     },
     interventions: parseInterventions(parameters.get("do") ?? ""),
+    ...(/^\d+$/.test(told) && { told: Number(told) }),
     ...(parameters.has("speed") && { speed: parameters.get("speed") ?? "" }),
   };
 }
 
 /** Writes an address that {@link parseAddress} reads. */
-export function printAddress({ story, settings, interventions, speed }: Address): string {
+export function printAddress({ story, settings, interventions, told, speed }: Address): string {
   const parts: string[] = [];
   if (story) parts.push(`story=${story}`);
   else {
@@ -48,6 +55,7 @@ export function printAddress({ story, settings, interventions, speed }: Address)
     if (settings.restartGuard) parts.push("restartGuard");
   }
   if (interventions.length > 0) parts.push(`do=${printInterventions(interventions)}`);
+  if (interventions.length > 0 && told !== undefined) parts.push(`told=${told}`);
   if (speed) parts.push(`speed=${speed}`);
   return `#${parts.join("&")}`;
 }

@@ -30,15 +30,13 @@ export const printInterventions = (interventions: readonly Intervention[]): stri
     .map((done) => `${done.atMs}.${done.fault}.${"node" in done ? done.node : done.worker}`)
     .join("_");
 
-/** Does to the cluster what the user has done, as soon as it is time. */
-export function schedule(cluster: Cluster, intervention: Intervention): void {
-  const { clock, nodes, workers } = cluster;
-  clock.after(intervention.atMs - clock.now, () => {
-    if (!("node" in intervention)) {
-      const { worker, fault } = intervention;
-      if (workers.some(({ name }) => name === worker)) cluster.breakWorker(worker, fault);
-    } else if (intervention.node <= nodes.length) {
-      cluster.breakNode(intervention.node, intervention.fault);
-    }
-  });
+/** Whether the cluster has the node or worker. An address can name any. */
+export const hasTarget = ({ nodes, workers }: Cluster, action: Action): boolean =>
+  "node" in action
+    ? action.node <= nodes.length
+    : workers.some(({ name }) => name === action.worker);
+
+export function applyAction(cluster: Cluster, action: Action): void {
+  if ("node" in action) cluster.breakNode(action.node, action.fault);
+  else cluster.breakWorker(action.worker, action.fault);
 }

@@ -23,6 +23,7 @@ export class Player {
   #happenings = 0;
   /** How long the viewer still reads the last text, in real milliseconds. */
   #readingMs = 0;
+  #waitsForReader = false;
 
   /** @param onText - Called with each text of the story. */
   constructor(
@@ -47,16 +48,28 @@ export class Player {
     while (this.isPlaying && leftMs > SHORTEST_MS) {
       if (this.speed === "fast") this.#readingMs = 0;
       // If the story goes on, the time of the cluster stands still until the viewer has read the last text.
-      const usedMs = this.#storyteller?.isDue
-        ? Math.min(leftMs, this.#readingMs)
-        : await this.#advance(leftMs);
+      const usedMs =
+        this.#storyteller?.isDue || this.#waitsForReader
+          ? Math.min(leftMs, this.#readingMs)
+          : await this.#advance(leftMs);
       leftMs -= usedMs;
       this.#readingMs = Math.max(0, this.#readingMs - usedMs);
+      if (this.#readingMs === 0) this.#waitsForReader = false;
       if (this.#readingMs === 0 && this.#storyteller?.isDue) {
         this.#tell();
         await this.#cluster.clock.settle();
       }
     }
+  }
+
+  /** Keeps the time of the cluster still until the viewer has read the last text. */
+  waitForReader(): void {
+    this.#waitsForReader = true;
+  }
+
+  /** Returns to the chosen speed, because the last text is no longer shown. */
+  endReading(): void {
+    this.#readingMs = 0;
   }
 
   /** Advances until something happens, or until a vote arrives that counts. */

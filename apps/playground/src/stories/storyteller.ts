@@ -9,23 +9,35 @@ export class Storyteller {
   readonly #all: Happening[] = [];
   #happenings: Happening[] = [];
   #stepsTaken = 0;
+  #mostSteps = Infinity;
+  #isInterrupted = false;
 
   constructor(story: Story, cluster: Cluster) {
     this.#story = story;
     this.#cluster = cluster;
     cluster.on((happening) => {
-      if (this.hasEnded) return;
+      if (!this.isTelling) return;
       this.#all.push(happening);
       this.#happenings.push(happening);
     });
   }
 
-  get hasEnded(): boolean {
-    return this.#stepsTaken === this.#story.steps.length;
+  get isTelling(): boolean {
+    return this.#next !== undefined;
+  }
+
+  /** Whether the story was stopped before its end. */
+  get isInterrupted(): boolean {
+    return this.#isInterrupted;
+  }
+
+  get stepsTaken(): number {
+    return this.#stepsTaken;
   }
 
   /** Whether the condition of the next step is true. */
   get isDue(): boolean {
+    if (this.#stepsTaken >= this.#mostSteps) return false;
     const scene = { cluster: this.#cluster, happenings: this.#happenings, all: this.#all };
     return this.#next?.when(scene) ?? false;
   }
@@ -40,7 +52,17 @@ export class Storyteller {
     return step.text;
   }
 
+  /** Takes no more than this many steps in all, even if another one is due. */
+  limitSteps(count: number): void {
+    this.#mostSteps = count;
+  }
+
+  /** Stops the story before its end. Its faults so far stay, and it causes no more. */
+  interrupt(): void {
+    this.#isInterrupted = true;
+  }
+
   get #next(): Step | undefined {
-    return this.#story.steps[this.#stepsTaken];
+    return this.#isInterrupted ? undefined : this.#story.steps[this.#stepsTaken];
   }
 }
