@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { requireProgram } from "@redlatch/test-servers";
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { openBrowser } from "../scripts/open-browser.ts";
 import { STORIES } from "../src/stories/stories.ts";
@@ -23,6 +23,9 @@ const readUpdates = async (page: Page): Promise<number> => {
     .textContent();
   return Number(/\d+/.exec(text ?? "")?.[0]);
 };
+
+const findNotice = (page: Page): Locator =>
+  page.getByRole("status").getByText("The story has stopped");
 
 it("the scripts of the page have less than 150 kB, compressed", () => {
   const assets = new URL("../dist/assets/", import.meta.url);
@@ -110,6 +113,71 @@ describe("the page in a browser", () => {
     await page.keyboard.press("Enter");
     await page.getByRole("button", { name: "Repair Node 2" }).waitFor();
     await page.getByRole("status").getByText("Node 2 hangs").waitFor();
+  });
+
+  it.each([
+    ["2454.recover.1_4764.recover.4", []],
+    ["79.kill.2", ["Node 2"]],
+  ])("says that the story has stopped at %s, and starts it again", async (actions, broken) => {
+    const { page, problems } = await open(`#story=minority&do=${actions}&speed=fast`);
+    const conclusion = page.getByRole("status").getByText("Two of five nodes are gone");
+    await findNotice(page).waitFor();
+    await expect.poll(() => readUpdates(page), { timeout: 50_000 }).toBeGreaterThan(8);
+    expect(await page.locator('.node:not([data-state="up"]) h3').allTextContents()).toEqual(broken);
+    expect(await conclusion.count()).toBe(0);
+
+    await page.getByRole("button", { name: "Start again" }).click();
+    await conclusion.waitFor();
+    expect(new URL(page.url()).hash).toBe("#story=minority&speed=fast");
+    expect(await findNotice(page).count()).toBe(0);
+    expect(await page.getByRole("button", { name: "Start again" }).count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  it("a story that a key has stopped stays so after a reload and in the history", async () => {
+    const { page } = await open("#story=minority");
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    await page.getByRole("button", { name: "Kill Node 2" }).press("Enter");
+    await findNotice(page).waitFor();
+    await page.getByRole("status").getByText("Node 2 is killed.").waitFor();
+    await page.waitForURL(/do=\d+\.kill\.2/);
+    await page.reload();
+    await findNotice(page).waitFor();
+    await page.getByRole("link", { name: "Split vote" }).click();
+    await findNotice(page).waitFor({ state: "detached" });
+    await page.goBack();
+    await findNotice(page).waitFor();
+
+    await page.getByRole("button", { name: "Start again" }).press("Enter");
+    await page.getByRole("status").getByText("Three workers take turns").waitFor();
+    expect(await page.evaluate(() => document.activeElement?.textContent)).toBe("Minority fails");
+  });
+
+  it("says how to continue a worker that a stopped story has left paused", async () => {
+    const { page } = await open("#story=late-write&do=1500.kill.2&speed=fast");
+    const hint = page.getByRole("status").getByText("A stays paused until you press Continue.");
+    await hint.waitFor();
+    await page.getByRole("button", { name: "Continue worker A" }).click();
+    await hint.waitFor({ state: "detached" });
+  });
+
+  it("plays past the end of a story to the last action of the address", async () => {
+    const { page } = await open("#story=split-vote&do=3000.kill.1_5000.kill.2&speed=fast");
+    await page.getByRole("button", { name: "Repair Node 2" }).waitFor();
+    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
+    await page.getByRole("link", { name: "Next:" }).waitFor();
+    expect(await findNotice(page).count()).toBe(0);
+  });
+
+  it("keeps the offer to start again in view on a phone", async () => {
+    const viewport = { width: 320, height: 568 };
+    const { page } = await open("#story=minority", { viewport });
+    await page.getByRole("button", { name: "Pause worker C" }).click();
+    await findNotice(page).waitFor();
+    await page.locator(".counters").scrollIntoViewIfNeeded();
+    const box = (await page.getByRole("button", { name: "Start again" }).boundingBox())!;
+    expect(box.y).toBeGreaterThan(0);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);
   });
 
   it("keeps the focus when a setting has started a new cluster", async () => {

@@ -33,7 +33,8 @@ export class Page {
   constructor(session: Session, navigation: Navigation) {
     this.#session = session;
     const { cluster, player, story } = session;
-    this.#narration = new Narration(story?.guide);
+    const restart = (): void => navigation.open({ ...session.address, interventions: [] });
+    this.#narration = new Narration(story?.guide, restart);
     const intervene = async (action: Action): Promise<void> => {
       await session.intervene(action);
       navigation.note(session.address);
@@ -47,7 +48,7 @@ export class Page {
         session.setSpeed(speed);
         navigation.note(session.address);
       },
-      restart: () => navigation.open({ ...session.address, interventions: [] }),
+      restart,
     });
     const settings = createSettingsForm(cluster.conditions, (changed) => {
       const { speed } = session.address;
@@ -66,8 +67,12 @@ export class Page {
 
   /** Shows the present state. */
   update(): void {
+    const { cluster, isInterrupted } = this.#session;
     this.#stage.update();
-    this.#controls.update(this.#session.cluster.clock.now);
+    this.#controls.update(cluster.clock.now);
+    if (!isInterrupted) return;
+    const paused = cluster.workers.filter(({ process }) => process.isPaused);
+    this.#narration.showPaused(paused.map(({ name }) => name));
   }
 
   #listen(): void {
@@ -84,6 +89,11 @@ export class Page {
     this.#session.onText((text, isLast) => {
       this.#narration.show(text, true);
       if (isLast) this.#narration.end(nextAfter(story?.id));
+    });
+    this.#session.onInterrupt(() => {
+      // An action that changes nothing has no sentence to replace the story's text.
+      this.#narration.show(INVITATION, true);
+      this.#narration.interrupt();
     });
   }
 }
