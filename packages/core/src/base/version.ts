@@ -1,5 +1,5 @@
 /** The version of all packages of Redlatch. `pnpm release:version` writes it. */
-export const VERSION = "0.10.0";
+export const VERSION = "0.11.0";
 
 /**
  * Refuses an object that another version has created. Internal members change between versions, and a
