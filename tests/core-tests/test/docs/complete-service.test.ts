@@ -96,10 +96,12 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
     const addRoutes = 'import { addRoutes } from "./shutdown-routes.mjs"; addRoutes(app, redlock);';
     // On a busy machine, requests may wait long for SIGTERM.
     const edit = (code: string) =>
-      editText(withWait(setTimeLimit(code, timeLimitMs), 50_000), [
-        "const STATUSES",
-        `${addRoutes} $&`,
-      ]);
+      editText(
+        withWait(setTimeLimit(code, timeLimitMs), 50_000),
+        ["const STATUSES", `${addRoutes} $&`],
+        // Express keeps an idle connection for only 5 seconds, which no wide bound would notice.
+        ["let isStopping", "server.keepAliveTimeout = 120_000; $&"],
+      );
     const service = await startService(framework, url, edit);
     const untilStarted = (count: number) =>
       expect.poll(() => service.output.stdout.match(/started/g)?.length).toBe(count);
@@ -138,6 +140,18 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
       if (status === 200) await expect.poll(() => output.stdout).toContain(`committed ${id}`);
       else expect(output.stdout).not.toContain(`committed ${id}`);
     }
+  });
+
+  it("the service responds with 200 if it commits after the shutdown has aborted its signal", async () => {
+    const commitLate = `if (id === "late") {
+      void redlock.close();
+      if (!lease.signal.aborted) await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
+    }`;
+    const { post, output } = await startService(framework, url, (code) =>
+      editText(code, [WRITE, commitLate]),
+    );
+    expect(await post("/invoices/late/pdf")).toBe(200);
+    await expect.poll(() => output.stderr).toContain("closed");
   });
 
   it("at SIGTERM the service waits neither for an idle connection nor for one that becomes idle later", async () => {

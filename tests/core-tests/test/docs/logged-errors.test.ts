@@ -4,8 +4,9 @@ import { ioredisNode } from "@redlatch/ioredis";
 import { editText, freePort, spawnScript, startServers } from "@redlatch/test-servers";
 import { Redis } from "ioredis";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { buildService } from "./complete-service.ts";
 import { disconnectClientsAfterAll } from "./disconnect-clients.ts";
-import { buildProgram, runBlock } from "./run-block.ts";
+import { runBlock } from "./run-block.ts";
 
 // An example that carries on after an error logs its cause. Redlatch's own warning is no substitute, because an earlier
 // failure uses it up, and a listener turns it off.
@@ -41,9 +42,7 @@ it("the Express service logs why it responds with 503", async () => {
     `${editText(code, ["{ owner }", "{ owner, waitMs: 0 }"])} redlock.on("nodeFailed", () => {});`;
   const port = await freePort();
   const env = { REDIS_URL: server.url, PORT: String(port) };
-  const folder = `${import.meta.dirname}/../../.cache/docs/logged-errors`;
-  const built = await buildProgram("docs/start/locking.md", "express-server.ts", listen, folder);
-  const program = spawnScript(built, [], env);
+  const program = spawnScript(await buildService("Express", listen), [], env);
   onTestFinished(() => void program.kill("SIGKILL"));
   let log = "";
   program.stderr.on("data", (text) => {
