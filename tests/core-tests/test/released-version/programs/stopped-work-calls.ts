@@ -39,7 +39,7 @@ await recordError("work that stops after a loss", () =>
   }),
 );
 await recordError("work that stops at maxHoldMs", () =>
-  redlock.using("job", { maxHoldMs: 2_000, ttlMs: 2_000 }, untilAborted),
+  redlock.using("job", { maxHoldMs: 1_000 }, untilAborted),
 );
 await recordError("work that returns early at the caller's signal", () => {
   const caller = new AbortController();
