@@ -169,6 +169,25 @@ describe("the page in a browser", () => {
     expect(await findNotice(page).count()).toBe(0);
   });
 
+  it("the nodes stay in place while the sentences of a stopped story change", async () => {
+    // At this width, some sentences take one line and others two.
+    const viewport = { width: 1024, height: 768 };
+    const { page } = await open("#story=minority", { viewport });
+    await page.getByRole("button", { name: "Pause", exact: true }).click();
+    await page.getByRole("button", { name: "Kill Node 2" }).click();
+    await findNotice(page).waitFor();
+    const node = page.locator(".node").first();
+    const { y } = (await node.boundingBox())!;
+    const sentence = page.locator(".narration > :first-child");
+    await expect
+      .poll(async () => {
+        await page.getByRole("button", { name: "Step" }).click();
+        return sentence.textContent();
+      })
+      .toContain("gives the lock back");
+    expect((await node.boundingBox())!.y).toBe(y);
+  });
+
   it("keeps the offer to start again in view on a phone", async () => {
     const viewport = { width: 320, height: 568 };
     const { page } = await open("#story=minority", { viewport });
