@@ -40,7 +40,10 @@ afterAll(async () => {
 const withWait = (code: string, waitMs: number) =>
   editText(code, ["{ owner }", `{ owner, waitMs: ${waitMs} }`]);
 
-const refusal = (status: number, code: string) => ({ status, body: JSON.stringify({ code }) });
+const refusal = (status: number, code: string, workStarted: boolean) => ({
+  status,
+  body: JSON.stringify({ code, workStarted }),
+});
 
 /** What the route does before and after `assertHeld` for each ID, and the status and log that must follow. */
 const EDITS: Record<string, { read?: string; write?: string; status: number; log: string }> = {
@@ -49,7 +52,7 @@ const EDITS: Record<string, { read?: string; write?: string; status: number; log
   // Only the release finds this loss.
   "lost-after": { write: 'await redis.del("lock:invoice:" + id);', status: 200, log: "lost" },
   "stops-early": {
-    write: "await lose(); if (lease.signal.aborted) return;",
+    write: "await lose(); lease.signal.throwIfAborted();",
     status: 500,
     log: "lost",
   },
@@ -61,6 +64,11 @@ const EDITS: Record<string, { read?: string; write?: string; status: number; log
   "nested-lost": {
     write: 'await redlock.using("inner", () => redis.del("lock:inner"));',
     status: 500,
+    log: '"inner"',
+  },
+  "nested-commits": {
+    write: 'await redlock.using("inner", { onLost: "return" }, () => redis.del("lock:inner"));',
+    status: 200,
     log: '"inner"',
   },
   "nested-held": {
@@ -108,7 +116,7 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
     return { ...service, untilStarted };
   }
 
-  it("the service names the holder in its log and in `redlatch status`, but tells a client only the code", async () => {
+  it("the service names the holder in its log and in `redlatch status`, but not to a client", async () => {
     const hold = `if (id === "${framework}") { console.log("holding"); await new Promise(() => {}); }`;
     const holder = await startService(framework, url, (code) => editText(code, [WRITE, hold]));
     const rival = await startService(framework, url, (code) => withWait(code, 1_000));
@@ -121,7 +129,7 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
     await expect.poll(() => holder.output.stdout).toContain("holding");
 
     const owner = `${hostname()}:${holder.program.pid}`;
-    await expect.poll(() => rival.send(path)).toEqual(refusal(409, "RESOURCE_HELD"));
+    await expect.poll(() => rival.send(path)).toEqual(refusal(409, "RESOURCE_HELD", false));
     await expect.poll(() => rival.output.stderr).toContain(owner);
     const main = new URL("packages/cli/src/main.ts", ROOT);
     const status = spawnScript(main, ["status", `invoice:${framework}`], { REDLATCH_NODES: url });
@@ -134,8 +142,10 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
       Object.assign(output, { stdout: "", stderr: "" });
       const answer = await send(`/invoices/${id}/pdf`);
       expect(answer, id).toMatchObject({ status, retryAfter: undefined });
+      if (status === 200) expect(answer.body).toBe(JSON.stringify({ id }));
+      if (status === 409) expect(answer, id).toEqual(refusal(409, "RESOURCE_HELD", true));
       if (status === 500 && log !== "no database")
-        expect(answer, id).toEqual(refusal(500, "LEASE_LOST"));
+        expect(answer, id).toEqual(refusal(500, "LEASE_LOST", true));
       await expect.poll(() => output.stdout + output.stderr, { message: id }).toContain(log);
       if (status === 200) await expect.poll(() => output.stdout).toContain(`committed ${id}`);
       else expect(output.stdout).not.toContain(`committed ${id}`);
@@ -147,11 +157,10 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
       void redlock.close();
       if (!lease.signal.aborted) await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
     }`;
-    const { post, output } = await startService(framework, url, (code) =>
+    const { post } = await startService(framework, url, (code) =>
       editText(code, [WRITE, commitLate]),
     );
     expect(await post("/invoices/late/pdf")).toBe(200);
-    await expect.poll(() => output.stderr).toContain("closed");
   });
 
   it("at SIGTERM the service waits neither for an idle connection nor for one that becomes idle later", async () => {
@@ -221,6 +230,14 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
   );
 });
 
+it("control: without `onLost`, the service responds with 500 although it has committed", async () => {
+  const { send, output } = await startService("Express", url, (code) =>
+    editText(addEdits(code), ['onLost: "return"', ""]),
+  );
+  expect(await send("/invoices/lost-after/pdf")).toEqual(refusal(500, "LEASE_LOST", true));
+  await expect.poll(() => output.stdout).toContain("committed lost-after");
+});
+
 it("control: Fastify's `app.close()` waits for a connection that becomes idle after the signal", async () => {
   const untilSignal =
     'console.log("holding"); await new Promise((resolve) => process.once("SIGTERM", resolve));';
@@ -245,9 +262,9 @@ it("control: Fastify's `app.close()` waits for a connection that becomes idle af
 });
 
 it("control: Fastify's `request.signal` aborts the call of a POST whose client is still waiting", async () => {
-  const options = '{ signal: id === "first" ? undefined : request.signal },';
+  const option = 'signal: id === "first" ? undefined : request.signal,';
   const { send } = await startService("Fastify", url, (code) =>
-    editText(code, ["async (lease)", `${options} $&`]),
+    editText(code, ['onLost: "return"', `${option} $&`]),
   );
   expect(await send("/invoices/signal/pdf")).toMatchObject({
     status: 500,
