@@ -17,8 +17,6 @@ import { buildService, FRAMEWORKS, startService } from "./complete-service.ts";
 import { end, expectOneShutdown, SIGNAL_PAIRS, setTimeLimit } from "./stop-program.ts";
 
 const ROOT = new URL("../../../../", import.meta.url);
-const READ = "// Read and prepare here.";
-const WRITE = "// Write and commit here.";
 
 let pool: ServerPool;
 let url: string;
@@ -39,6 +37,10 @@ afterAll(async () => {
 
 const withWait = (code: string, waitMs: number) =>
   editText(code, ["{ owner }", `{ owner, waitMs: ${waitMs} }`]);
+
+/** Has the route's callback run these statements before it returns its PDF. */
+const withWork = (code: string, work: string) =>
+  editText(code, [/async \(\) => (`.*`)/, `async (lease) => { ${work}; return $1; }`]);
 
 const refusal = (status: number, code: string, workStarted: boolean) => ({
   status,
@@ -91,10 +93,9 @@ function addEdits(code: string): string {
       .join("\n");
   const lose =
     'const lose = () => redis.del("lock:invoice:" + id).then(() => lease.extend()).catch(() => {});';
-  return editText(
+  return withWork(
     code,
-    [READ, `${lose} ${listSteps("read")}`],
-    [WRITE, `${listSteps("write")} console.log("committed", id);`],
+    `${lose} ${listSteps("read")} lease.assertHeld(); ${listSteps("write")} console.log("committed", id);`,
   );
 }
 
@@ -118,12 +119,12 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
 
   it("the service names the holder in its log and in `redlatch status`, but not to a client", async () => {
     const hold = `if (id === "${framework}") { console.log("holding"); await new Promise(() => {}); }`;
-    const holder = await startService(framework, url, (code) => editText(code, [WRITE, hold]));
+    const holder = await startService(framework, url, (code) => withWork(code, hold));
     const rival = await startService(framework, url, (code) => withWait(code, 1_000));
     const path = `/invoices/${framework}/pdf`;
     expect(await rival.send(path)).toEqual({
       status: 200,
-      body: JSON.stringify({ id: framework }),
+      body: JSON.stringify({ pdf: `the PDF of invoice ${framework}` }),
     });
     holder.post(path);
     await expect.poll(() => holder.output.stdout).toContain("holding");
@@ -142,7 +143,8 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
       Object.assign(output, { stdout: "", stderr: "" });
       const answer = await send(`/invoices/${id}/pdf`);
       expect(answer, id).toMatchObject({ status, retryAfter: undefined });
-      if (status === 200) expect(answer.body).toBe(JSON.stringify({ id }));
+      if (status === 200)
+        expect(answer.body).toBe(JSON.stringify({ pdf: `the PDF of invoice ${id}` }));
       if (status === 409) expect(answer, id).toEqual(refusal(409, "RESOURCE_HELD", true));
       if (status === 500 && log !== "no database")
         expect(answer, id).toEqual(refusal(500, "LEASE_LOST", true));
@@ -157,9 +159,7 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
       void redlock.close();
       if (!lease.signal.aborted) await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
     }`;
-    const { post } = await startService(framework, url, (code) =>
-      editText(code, [WRITE, commitLate]),
-    );
+    const { post } = await startService(framework, url, (code) => withWork(code, commitLate));
     expect(await post("/invoices/late/pdf")).toBe(200);
   });
 
@@ -243,8 +243,7 @@ it("control: Fastify's `app.close()` waits for a connection that becomes idle af
     'console.log("holding"); await new Promise((resolve) => process.once("SIGTERM", resolve));';
   const { program, output, post } = await startService("Fastify", url, (code) =>
     editText(
-      code,
-      [WRITE, `if (id === "slow") { ${untilSignal} await sleep(300); }`],
+      withWork(code, `if (id === "slow") { ${untilSignal} await sleep(300); }`),
       [
         /process\.on\("SIGINT".*/,
         'process.on("SIGTERM", () => app.close().then(() => process.exit()));',
