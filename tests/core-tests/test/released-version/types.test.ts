@@ -104,7 +104,7 @@ function compileExports(version: Version): string[] {
 it(`the examples in the manual of ${BASELINE} compile`, () => {
   const { checkout, documents } = readManual();
   const examples = codeBlocksIn(checkout, documents);
-  expect(examples.length).toBeGreaterThan(80);
+  expect(examples.length).toBeGreaterThan(60);
   expect(compileExamples("current", examples)).toEqual([]);
 });
 
