@@ -27,7 +27,8 @@ it("the audit of a chaos run finds a lease whose key is gone or taken, and no ot
     await server.command("SET", "lock:taken", "rival");
     await audit.check(leases.map((lease) => ({ lease, ttlMs: TTL_MS })));
     await Promise.all(leases.map((lease) => lease.release()));
-    return audit.report.unbacked;
+    // A round may judge only its later leases, so the audit can find the two keys in either order.
+    return audit.report.unbacked.toSorted();
   };
   await expect.poll(findUnbacked, { timeout: 20_000 }).toEqual(["lock:gone", "lock:taken"]);
   await redlock.close();
