@@ -10,6 +10,9 @@ import { onlyLook } from "./only-look.ts";
 import { openLink } from "./open-link.ts";
 import { readTlsOptions } from "./tls.ts";
 
+/** The process exits after its Redlock has closed, so it does not wait for slow work. */
+const CLOSE_GRACE_MS = 5_000;
+
 /** The connections of a command to its Redis servers. */
 export interface Connection {
   readonly redlock: Redlock;
@@ -85,7 +88,8 @@ export async function connect(
     const failures = await firstContact(links, settings, interrupted);
     interrupted.throwIfAborted();
     if (!reportsDatabase) refuseWrongDatabases(failures, links.length);
-    const close = (): Promise<void> => redlock.close().finally(disconnect);
+    const close = (): Promise<void> =>
+      redlock.close({ graceMs: CLOSE_GRACE_MS }).finally(disconnect);
     return { redlock, nodes, links, source, settings, close };
   } catch (error) {
     disconnect();

@@ -1,5 +1,4 @@
-import { RedlockClosedError } from "../base/errors.ts";
-import { roundTimeoutMs, type Settings } from "../base/settings.ts";
+import type { Settings } from "../base/settings.ts";
 import { Heartbeats } from "../lease/heartbeats.ts";
 import type { LeaseHost, LeaseState } from "../lease/lease-state.ts";
 import { RestartWatch } from "../lease/restart-watch.ts";
@@ -11,7 +10,6 @@ import { Outages } from "../queue/outages.ts";
 import type { TurnHost } from "../queue/turn.ts";
 import { FencingTokenSource } from "../quorum/fencing-token.ts";
 import type { Round } from "../quorum/round.ts";
-import { atMost } from "../runtime/clock.ts";
 import { LinkedList } from "../runtime/linked-list.ts";
 import { SharedTimer } from "../runtime/shared-timer.ts";
 import { WaitGroup } from "../runtime/wait-group.ts";
@@ -57,7 +55,9 @@ export function createEngine(nodeGroup: NodeGroup, settings: Settings): Engine {
     pauseTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true }),
     pollTimer: new SharedTimer(nodeGroup.clock, { keepsProcessAlive: true, batchSize: Infinity }),
     leases,
+    lostLeases: new Set(),
     leaseCount,
+    callbackCount: new WaitGroup(),
     heartbeats: new Heartbeats(nodeGroup, timer, leaseCount),
     restartWatch: RestartWatch.ifNeeded(nodeGroup, settings, leases, timer),
     runningWork: new WaitGroup(),
@@ -80,30 +80,3 @@ export const isolateCalls = (
   restoreUndos: new Map(),
   featureStates: undefined,
 });
-
-/** Ends all waits, tells the holders, and waits for them and for the commands in progress. */
-export async function closeEngine(
-  { nodeGroup, activeWaits, leases, leaseCount, restartWatch, runningWork }: Engine,
-  settings: Settings,
-  { graceMs, waitForLeases, drain }: { graceMs: number; waitForLeases: boolean; drain: boolean },
-): Promise<void> {
-  const { clock, nodes, background, platform } = nodeGroup;
-  for (const wait of activeWaits.toArray()) wait.stop(new RedlockClosedError());
-  const finished = Promise.all([runningWork.wait(), waitForLeases && leaseCount.wait()]);
-  if (drain) await atMost(clock, graceMs, finished);
-  for (const { notice, resources } of leases.toArray())
-    notice.interrupt(new RedlockClosedError(resources));
-  await atMost(clock, drain ? roundTimeoutMs(nodes, settings) : graceMs, finished);
-  const lostKeys = restartWatch?.lostKeys ?? [];
-  restartWatch?.close();
-  const ended = background.close();
-  // This cancels their timers, because a closed Redlock starts no new ones.
-  for (const lease of leases.toArray()) lease.schedule();
-  if (platform.limitsWaitAtClose) await atMost(clock, 2 * roundTimeoutMs(nodes, settings), ended);
-  else await ended;
-  // In a Worker, the rounds have cancelled their commands, and this request must not touch those of another.
-  if (platform.cancelsCommands) return;
-  // These leases are left to expire, so no release ends their unanswered attempts, which would keep the process alive.
-  for (const { lock } of leases.toArray()) lock.claim.writeOptions.abort();
-  for (const { claim } of lostKeys) claim.writeOptions.abort();
-}

@@ -1,4 +1,4 @@
-import { closeEngine, createEngine, type Engine, isolateCalls } from "../acquire/engine.ts";
+import { createEngine, type Engine, isolateCalls } from "../acquire/engine.ts";
 import { RedlockClosedError } from "../base/errors.ts";
 import { RedlockEventEmitter } from "../base/events.ts";
 import { refuseBuiltInOptions } from "../base/mistakes.ts";
@@ -9,6 +9,7 @@ import { checkVersion, VERSION } from "../base/version.ts";
 import { createNodeGroup } from "../nodes/node-group.ts";
 import type { Overtime } from "../quorum/overtime.ts";
 import type { GuardAction } from "../quorum/restart-guard.ts";
+import { type CloseSettings, closeEngine } from "./close.ts";
 
 /** What a call runs with. */
 export interface OpenedCall {
@@ -77,7 +78,7 @@ export class RedlockState {
   }
 
   /** A second call waits for the first. */
-  close(options: Parameters<typeof closeEngine>[2]): Promise<void> {
+  close(options: CloseSettings): Promise<void> {
     if (!this.#closing) {
       const { promise, resolve } = Promise.withResolvers<void>();
       // Set first, because a listener of a `lease.signal` may call this Redlock.

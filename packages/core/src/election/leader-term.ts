@@ -34,6 +34,7 @@ export class QuorumLeaderTerm implements LeaderTerm {
     this.#settings = settings;
     this.#health = health;
     this.#leadsUntil = laterBy(heldSince, settings.renewDeadlineMs);
+    leaseState.beginWork();
     this.#writeRecord(settings.leaseMs * RECORD_LEASES);
     this.#renewal = new Renewal(clock, {
       check: () => (background.isClosed ? 0 : this.#check()),
@@ -55,6 +56,7 @@ export class QuorumLeaderTerm implements LeaderTerm {
   }
 
   async leave(): Promise<RedlockError | undefined> {
+    this.#leaseState.endWork();
     this.#renewal.stop();
     this.#writeRecord(0);
     await this.#leaseState.release();

@@ -103,6 +103,15 @@ export class LostKeys {
     return this.#phase === "returning";
   }
 
+  /**
+   * Whether the keys have come back, or may do so in a moment. Their last grants outlast a restart, but run out in an
+   * outage, or while another holder is in their way.
+   */
+  get mayBeBack(): boolean {
+    const { keyStates } = this.claim;
+    return !this.#isOver && keyStates.isMajority((index) => keyStates.hasPromised(index));
+  }
+
   /** Asks the nodes for the keys, and their adapters whether the servers were replaced. */
   examine(): void {
     this.#retries = 0;

@@ -194,12 +194,11 @@ it("close leaves the keys of work that still runs after graceMs to expire, and n
   expect(work.error).toMatchObject({ code: "LEASE_LOST" });
 });
 
-it("close waits 5 s by default", async () => {
+it("close waits 5 s by default for a lease that is not released", async () => {
   const setup = createSetup();
   const redlock = setup.redlock();
-  setup.watch(redlock.using("a", () => pause(setup, 20_000)));
-  await setup.clock.settle();
-  const closed = setup.watch(redlock.close());
+  await setup.run(redlock.acquire("a"));
+  const closed = setup.watch(redlock.close({ waitForLeases: true }));
   await setup.clock.advance(10_000);
   expect(closed).toMatchObject({ state: "resolved", atMs: 5_000 });
   await setup.clock.advance(20_000);
