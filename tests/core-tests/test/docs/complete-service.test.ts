@@ -38,6 +38,10 @@ afterAll(async () => {
 const withWait = (code: string, waitMs: number) =>
   editText(code, ["{ owner }", `{ owner, waitMs: ${waitMs} }`]);
 
+/** Passes these options to the route's call. */
+const withOptions = (code: string, options: string) =>
+  editText(code, [/`invoice:\$\{id\}`,/, `$& ${options},`]);
+
 /** Has the route's callback run these statements before it returns its PDF. */
 const withWork = (code: string, work: string) =>
   editText(code, [/async \(\) => (`.*`)/, `async (lease) => { ${work}; return $1; }`]);
@@ -47,43 +51,60 @@ const refusal = (status: number, code: string, workStarted: boolean) => ({
   body: JSON.stringify({ code, workStarted }),
 });
 
-/** What the route does before and after `assertHeld` for each ID, and the status and log that must follow. */
-const EDITS: Record<string, { read?: string; write?: string; status: number; log: string }> = {
-  "lost-before": { read: "await lose();", status: 500, log: "lost" },
-  "lost-during": { write: "await lose();", status: 200, log: "lost" },
+interface Edit {
+  /** What the route does before `assertHeld`. */
+  readonly read?: string;
+  /** What it does afterwards. */
+  readonly write?: string;
+  /** The code in the response, if the error is Redlatch's. */
+  readonly code?: string;
+  readonly log: string;
+}
+
+/** The ways in which the route's callback can fail, by the ID in the request. */
+const EDITS: Record<string, Edit> = {
+  "lost-before": { read: "await lose();", code: "LEASE_LOST", log: "lost" },
+  "lost-during": { write: "await lose();", code: "LEASE_LOST", log: "lost" },
   // Only the release finds this loss.
-  "lost-after": { write: 'await redis.del("lock:invoice:" + id);', status: 200, log: "lost" },
-  "stops-early": {
+  "lost-after": {
+    write: 'await redis.del("lock:invoice:" + id);',
+    code: "LEASE_LOST",
+    log: "lost",
+  },
+  "returns-early": {
+    write: 'await lose(); if (lease.signal.aborted) return "half a PDF";',
+    code: "LEASE_LOST",
+    log: "lost",
+  },
+  "throws-early": {
     write: "await lose(); lease.signal.throwIfAborted();",
-    status: 500,
+    code: "LEASE_LOST",
     log: "lost",
   },
   aborted: {
     write: "await lose(); await sleep(1, 0, { signal: lease.signal });",
-    status: 500,
+    code: "LEASE_LOST",
     log: "lost",
   },
   "nested-lost": {
     write: 'await redlock.using("inner", () => redis.del("lock:inner"));',
-    status: 500,
-    log: '"inner"',
-  },
-  "nested-commits": {
-    write: 'await redlock.using("inner", { onLost: "return" }, () => redis.del("lock:inner"));',
-    status: 200,
+    code: "LEASE_LOST",
     log: '"inner"',
   },
   "nested-held": {
     write: 'await redlock.using("invoice:" + id, { waitMs: 0 }, () => {});',
-    status: 409,
+    code: "RESOURCE_HELD",
     log: "nested-held",
   },
-  "lost-and-fails": {
-    write: 'await lose(); throw new Error("no database");',
-    status: 500,
-    log: "no database",
+  "nested-unreachable": {
+    write: `const closed = new Redis(url, { lazyConnect: true });
+      closed.disconnect();
+      await new Redlock([ioredisNode(closed)]).tryUsing("unreachable", () => {});`,
+    code: "QUORUM_UNREACHABLE",
+    log: '"unreachable"',
   },
-  fails: { write: 'throw new Error("no database");', status: 500, log: "no database" },
+  "lost-and-fails": { write: 'await lose(); throw new Error("no database");', log: "no database" },
+  fails: { write: 'throw new Error("no database");', log: "no database" },
 };
 
 function addEdits(code: string): string {
@@ -93,10 +114,7 @@ function addEdits(code: string): string {
       .join("\n");
   const lose =
     'const lose = () => redis.del("lock:invoice:" + id).then(() => lease.extend()).catch(() => {});';
-  return withWork(
-    code,
-    `${lose} ${listSteps("read")} lease.assertHeld(); ${listSteps("write")} console.log("committed", id);`,
-  );
+  return withWork(code, `${lose} ${listSteps("read")} lease.assertHeld(); ${listSteps("write")}`);
 }
 
 describe.each(FRAMEWORKS)("on %s", (framework) => {
@@ -137,30 +155,28 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
     expect(await text(status.stdout)).toContain(owner);
   });
 
-  it("the service responds with 200 exactly if it has committed, and logs each loss and failure", async () => {
+  it("the service responds with 500 to every error after its callback has started, and logs it", async () => {
     const { send, output } = await startService(framework, url, addEdits);
-    for (const [id, { status, log }] of Object.entries(EDITS)) {
+    for (const [id, { code, log }] of Object.entries(EDITS)) {
       Object.assign(output, { stdout: "", stderr: "" });
       const answer = await send(`/invoices/${id}/pdf`);
-      expect(answer, id).toMatchObject({ status, retryAfter: undefined });
-      if (status === 200)
-        expect(answer.body).toBe(JSON.stringify({ pdf: `the PDF of invoice ${id}` }));
-      if (status === 409) expect(answer, id).toEqual(refusal(409, "RESOURCE_HELD", true));
-      if (status === 500 && log !== "no database")
-        expect(answer, id).toEqual(refusal(500, "LEASE_LOST", true));
+      expect(answer, id).toMatchObject({ status: 500, retryAfter: undefined });
+      if (code) expect(answer, id).toEqual(refusal(500, code, true));
       await expect.poll(() => output.stdout + output.stderr, { message: id }).toContain(log);
-      if (status === 200) await expect.poll(() => output.stdout).toContain(`committed ${id}`);
-      else expect(output.stdout).not.toContain(`committed ${id}`);
     }
   });
 
-  it("the service responds with 200 if it commits after the shutdown has aborted its signal", async () => {
-    const commitLate = `if (id === "late") {
+  it("the service responds with 500, and logs why, if its callback returns early because of the shutdown", async () => {
+    const returnEarly = `if (id === "late") {
       void redlock.close();
-      if (!lease.signal.aborted) await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
+      while (!lease.signal.aborted) await sleep(1);
+      return "half a PDF";
     }`;
-    const { post } = await startService(framework, url, (code) => withWork(code, commitLate));
-    expect(await post("/invoices/late/pdf")).toBe(200);
+    const { send, output } = await startService(framework, url, (code) =>
+      withWork(code, returnEarly),
+    );
+    expect(await send("/invoices/late/pdf")).toEqual(refusal(500, "CLOSED", true));
+    await expect.poll(() => output.stderr).toContain("closed");
   });
 
   it("at SIGTERM the service waits neither for an idle connection nor for one that becomes idle later", async () => {
@@ -230,12 +246,14 @@ describe.each(FRAMEWORKS)("on %s", (framework) => {
   );
 });
 
-it("control: without `onLost`, the service responds with 500 although it has committed", async () => {
-  const { send, output } = await startService("Express", url, (code) =>
-    editText(addEdits(code), ['onLost: "return"', ""]),
+it('control: with `onLost: "return"`, the service responds with 200 to work that was cut off', async () => {
+  const { send } = await startService("Express", url, (code) =>
+    withOptions(addEdits(code), '{ onLost: "return" }'),
   );
-  expect(await send("/invoices/lost-after/pdf")).toEqual(refusal(500, "LEASE_LOST", true));
-  await expect.poll(() => output.stdout).toContain("committed lost-after");
+  expect(await send("/invoices/returns-early/pdf")).toEqual({
+    status: 200,
+    body: JSON.stringify({ pdf: "half a PDF" }),
+  });
 });
 
 it("control: Fastify's `app.close()` waits for a connection that becomes idle after the signal", async () => {
@@ -261,10 +279,8 @@ it("control: Fastify's `app.close()` waits for a connection that becomes idle af
 });
 
 it("control: Fastify's `request.signal` aborts the call of a POST whose client is still waiting", async () => {
-  const option = 'signal: id === "first" ? undefined : request.signal,';
-  const { send } = await startService("Fastify", url, (code) =>
-    editText(code, ['onLost: "return"', `${option} $&`]),
-  );
+  const options = '{ signal: id === "first" ? undefined : request.signal }';
+  const { send } = await startService("Fastify", url, (code) => withOptions(code, options));
   expect(await send("/invoices/signal/pdf")).toMatchObject({
     status: 500,
     body: expect.stringContaining("aborted"),
