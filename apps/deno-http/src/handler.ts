@@ -117,14 +117,14 @@ const SOON = { "retry-after": "1" };
 
 /** Only after a 500 may the request have reserved seats. */
 function answerTo(error: unknown, { aborted }: AbortSignal): Response {
-  if (isRedlockError(error, "RESOURCE_HELD")) {
+  if (isRedlockError(error, "RESOURCE_HELD") && !error.workStarted) {
     return refusal(409, "BUSY", "many want seats for this show: try again", SOON);
   }
   if (isRedlockError(error)) {
     console.error(error.message);
-    // The work has returned, but has lost its lock. Another request may have overwritten its reservation.
-    if (error.value) return refusal(500, error.code, "ask again with the same key");
-    // Too many servers fail, the lock was lost before the write, or this instance is shutting down.
+    // The work may have written. After a lost lock, another request may also have overwritten its reservation.
+    if (error.workStarted) return refusal(500, error.code, "ask again with the same key");
+    // Too many servers fail, or this instance is shutting down.
     return refusal(503, error.code, "no reservations can be taken just now", SOON);
   }
   if (aborted) return refusal(499, "GONE", "the client went away");
