@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { Election, isRedlockError, type Leadership, type Redlock } from "redlatch";
-import type { Job, Tick } from "./job.ts";
+import { type Job, runJob, type Tick } from "./job.ts";
 
 type Log = (event: string, more?: object) => void;
 
@@ -39,7 +39,7 @@ export class Leader {
     // Unlike `AbortSignal.timeout`, this timer ends with the run, and its error names the cause.
     const timeLimit = new AbortController();
     const timer = setTimeout(() => timeLimit.abort(new Error("the run took too long")), leftMs);
-    const running = job(tick, AbortSignal.any([leadership.signal, timeLimit.signal]));
+    const running = runJob(job, tick, AbortSignal.any([leadership.signal, timeLimit.signal]));
     this.#runs.add(running);
     try {
       await running;

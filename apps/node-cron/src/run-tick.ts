@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isRedlockError, type Lease, type Redlock } from "redlatch";
-import { type Job, type Tick, tickName } from "./job.ts";
+import { type Job, runJob, type Tick, tickName } from "./job.ts";
 
 /** What has happened to a run, as far as this replica knows. */
 export type Outcome =
@@ -42,14 +42,14 @@ export async function runTick(
     signal: AbortSignal.any([signal, timeLimit]),
     // A replica whose clock is behind comes long after the run, and still finds the lock.
     minHoldMs: REMEMBERED_MS,
-    // A job that returns is done, even if it has lost its lock. The outcome "ran unmarked" reports that loss.
+    // A job that returns before its signal aborts is done, even without its lock. "ran unmarked" reports that loss.
     onLost: "return",
   } as const;
   let hasBegun = false;
   const work = async (lease: Lease): Promise<Outcome> => {
     hasBegun = true;
     try {
-      await job(tick, lease.signal);
+      await runJob(job, tick, lease.signal);
     } catch (error) {
       // The run did not finish, so another replica may do it at once.
       await lease.release({ minHoldMs: 0 });

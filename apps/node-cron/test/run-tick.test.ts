@@ -130,12 +130,18 @@ it("a tick is done, but not marked, if its lease expires while the servers still
   expect(await take("one", createTick(5_000), job).outcome).toBe("ran unmarked");
 });
 
-it("a tick is done if its job finishes although the Redlock closes", async () => {
+it.each<[string, (redlock: Redlock, stopping: AbortController) => unknown]>([
+  ["the replica shuts down", (_, stopping) => stopping.abort(new Error("shut down"))],
+  ["the Redlock closes", (redlock) => void redlock.close()],
+])("a tick is left to another replica if its job returns early because %s", async (_, stop) => {
   const redlock = new Redlock(nodes);
+  const stopping = new AbortController();
   const job: Job = async (_, signal) => {
-    void redlock.close();
+    stop(redlock, stopping);
     await expect.poll(() => signal.aborted).toBe(true);
   };
+  const tick = createTick(30_000);
   const settings = { lockTtlMs: 30_000, onUnreachable() {} };
-  expect(await runTick(redlock, createTick(5_000), job, running, settings)).toBe("ran");
+  await expect(runTick(redlock, tick, job, stopping.signal, settings)).rejects.toThrow();
+  expect(await take("two", tick, work).outcome).toBe("ran");
 });
