@@ -8,10 +8,10 @@ const { addTen } = await runBlock<{
 }>("docs/guides/fencing.md", "add-ten.ts");
 
 it.each([
-  { rivals: 0, outcome: "added" },
+  { rivals: 0, outcome: "LEASE_LOST" },
   { rivals: 1, outcome: "STALE_TOKEN" },
 ])(
-  "after a lost lock and $rivals other writers, the first example of fencing succeeds only if its write counts",
+  "after a lost lock and $rivals other writers, the first example of fencing throws $outcome, and one write counts",
   async ({ rivals, outcome }) => {
     const deployment = new Deployment(1);
     const gate = new FenceGate();
@@ -39,3 +39,23 @@ it.each([
     expect([await deployment.run(call), balance]).toEqual([outcome, 110]);
   },
 );
+
+it("the first example of fencing reports an overlap even if a reader's account does not check its reads", async () => {
+  const deployment = new Deployment(1);
+  const gate = new FenceGate();
+  let balance = 100;
+  const account = {
+    read: async () => balance,
+    async write(value: number, token: number) {
+      await deployment.sleep(1_000);
+      gate.pass("account", token);
+      balance = value;
+    },
+  };
+  const first = addTen(deployment.redlock(), account).catch((error) => error.code);
+  await deployment.clock.advance(100);
+  deployment.servers[0]!.flush();
+  await deployment.run(addTen(deployment.redlock(), account));
+  // The second call has overwritten the first one's write.
+  expect([await first, balance]).toEqual(["LEASE_LOST", 110]);
+});
