@@ -50,7 +50,8 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): C
     hostname: HOST || "127.0.0.1",
     port: wholeNumber("PORT", PORT || "8000", 0, 65_535),
     capacity: wholeNumber("CAPACITY", CAPACITY || "100", 1, 1_000_000),
-    waitMs: wholeNumber("LOCK_WAIT_MS", LOCK_WAIT_MS || "2000", 0, 60_000),
+    // The default outlasts the pause after a restart of Redis.
+    waitMs: wholeNumber("LOCK_WAIT_MS", LOCK_WAIT_MS || "15000", 0, 60_000),
   };
   if (faults.length > 0) throw new ConfigError(faults);
   return config;

@@ -1,5 +1,8 @@
-import type { Redlock } from "@redlatch/core";
-import { afterEach, expect, it, vi } from "vitest";
+import { Redlock } from "@redlatch/core";
+import { ioredisNode } from "@redlatch/ioredis";
+import { startServers } from "@redlatch/test-servers";
+import { Redis } from "ioredis";
+import { afterEach, expect, it, onTestFinished, vi } from "vitest";
 import { Deployment } from "../memory/deployment.ts";
 import { runBlock } from "./run-block.ts";
 
@@ -58,4 +61,19 @@ it("the manual's payment throws instead of returning a receipt if its lock is bu
   deployment.servers[0]!.kill();
   await expect(deployment.run(charge(first, "43"))).rejects.toThrow("no lock from Redis");
   expect(beforeAnswer).not.toHaveBeenCalled();
+});
+
+it("the manual's payment waits out the pause after a restart of Redis", async () => {
+  await using pool = await startServers(1);
+  const server = pool.servers[0]!;
+  const redis = new Redis(server.url);
+  onTestFinished(() => redis.disconnect());
+  const redlock = new Redlock([ioredisNode(redis)]);
+  vi.stubGlobal("fetch", async () => new Response("receipt"));
+  await charge(redlock, "42");
+  await server.kill();
+  await server.restart();
+  const tryToLock = () => redlock.tryUsing("probe", () => {}).catch((error) => error.reason);
+  await expect.poll(tryToLock).toBe("pause");
+  expect(await charge(redlock, "43")).toBe("receipt");
 });
