@@ -7,6 +7,8 @@ import { redisSeatStore } from "./seat-store.ts";
 
 /** How long running requests may take at shutdown. */
 const SHUTDOWN_MS = 10_000;
+/** How much longer those that hold a lock may take. */
+const GRACE_MS = 5_000;
 
 function start(): void {
   const { redisUrls, storeUrl, hostname, port, capacity, waitMs } = readConfig(Deno.env.toObject());
@@ -43,9 +45,10 @@ function start(): void {
     // The server stops first, because `close` refuses the requests that still wait for their lock.
     const timeLimit = new Promise((resolve) => setTimeout(resolve, SHUTDOWN_MS));
     await Promise.race([server.shutdown(), timeLimit]);
-    await redlock.close();
+    await redlock.close({ graceMs: GRACE_MS });
     for (const client of [...clients, storeClient]) client.destroy();
     console.log("stopped");
+    // Otherwise a request that still runs would go on without its lock.
     Deno.exit();
   }
   for (const name of ["SIGTERM", "SIGINT"] as const) {

@@ -40,3 +40,17 @@ it.each([
     expect((await other.inspect("show:hamlet")).verdict).toBe("free");
   },
 );
+
+it("an instance exits within seconds of SIGTERM although a write under a lock never ends", async () => {
+  await using pool = await startServers(2);
+  const [locks, store] = [pool.servers[0]!, pool.servers[1]!];
+  const instance = await Instance.start({ REDIS_URLS: locks.url, STORE_URL: store.url });
+  onTestFinished(async () => void (await instance.end("SIGKILL")));
+  await expect.poll(() => instance.reserve("hamlet", 1)).toHaveProperty("status", 201);
+  await store.command("CLIENT", "PAUSE", "600000", "WRITE");
+  expect(await instance.reserve("hamlet", 1)).toHaveProperty("status", 500);
+  expect(await locks.command("EXISTS", "lock:show:hamlet")).toBe(1);
+  const startMs = performance.now();
+  expect(await instance.end("SIGTERM")).toBe(0);
+  expect(performance.now() - startMs).toBeLessThan(30_000);
+});

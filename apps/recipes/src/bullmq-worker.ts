@@ -57,10 +57,11 @@ async function shutDown() {
   for (const log of [process.stdout, process.stderr]) log.on("error", () => {});
   const stopped = worker.close();
   await Promise.race([stopped, sleep(10_000)]);
-  await redlock.close();
+  await redlock.close({ graceMs: 5_000 });
   // BullMQ must record the jobs that just finished, or it runs them again.
   await Promise.race([stopped, sleep(1_000)]);
   redis.disconnect();
+  // Otherwise a job that still runs would go on without its lock.
   process.exit();
 }
 process.on("SIGINT", shutDown).on("SIGTERM", shutDown);

@@ -102,7 +102,7 @@ it.each([
     `late-${state}`,
     limitShutdownTo(100),
     ["let nextLogAt", "let onClose; const closed = new Promise((end) => (onClose = end)); $&"],
-    ["await redlock.close();", "setTimeout(onClose); $&"],
+    ["await redlock.close(", "setTimeout(onClose); $&"],
     [/console\.log\(`charging.*/, `$& ${untilClose}`],
     RECORD_LONGER,
   );
@@ -110,6 +110,20 @@ it.each([
   await expect.poll(getPrinted).toContain("charging di");
   expect(await stop(worker)).toEqual({ complaints: "", code: 0 });
   expect(await job.getState()).toBe(state);
+});
+
+it("the BullMQ recipe exits after its `graceMs` although a job never ends", async () => {
+  const { queue, worker, getPrinted } = start(
+    "hung",
+    limitShutdownTo(100),
+    ["graceMs: 5_000", "graceMs: 100"],
+    [/console\.log\(`charging.*/, "$& await sleep(600_000);"],
+  );
+  await queue.add("charge", { customer: "ed" });
+  await expect.poll(getPrinted).toContain("charging ed");
+  const startMs = performance.now();
+  expect(await stop(worker)).toMatchObject({ code: 0 });
+  expect(performance.now() - startMs).toBeLessThan(30_000);
 });
 
 it.each([

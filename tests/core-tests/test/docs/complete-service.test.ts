@@ -320,6 +320,19 @@ it("the service serves every request around a restart without data, but not with
   for (const statuses of refused) expect(statuses).toContain(503);
 });
 
+it("the Express service exits after its `graceMs` although a callback under a lock never ends", async () => {
+  const hang = 'if (id === "hung") { console.log("holding"); await sleep(600_000); }';
+  const { program, output, post } = await startService("Express", url, (code) =>
+    editText(setTimeLimit(withWork(code, hang), 100), ["graceMs: 5_000", "graceMs: 100"]),
+  );
+  const hung = post("/invoices/hung/pdf");
+  await expect.poll(() => output.stdout).toContain("holding");
+  const startMs = performance.now();
+  expect(await end(program)).toMatchObject({ code: 0 });
+  expect(performance.now() - startMs).toBeLessThan(30_000);
+  expect(await hung).toBe("ECONNRESET");
+});
+
 it("the Express service finishes its shutdown although Ctrl-C has stopped the reader of its log", async () => {
   const log =
     'for (const line of "abc") await sleep(10, [console.log(line), console.error(line)]);';

@@ -233,7 +233,7 @@ it.each([
       if (awaited === "only shutdown()") await shutdown();
       else await task.stop();
       if (awaited === "the pending calls") await Promise.allSettled(calls);
-      await redlock.close({ drain: true });
+      await redlock.close({ drain: true, graceMs: 5_000 });
     }
     await Promise.all([stop(), vi.advanceTimersByTimeAsync(10_000)]);
     expect(outcomes).toEqual([outcome]);
