@@ -10,7 +10,10 @@ const DEFAULT_GRACE_MS = 5_000;
  * Without a `graceMs`, `close` waits this long for work that keeps its lock. Kubernetes, systemd and Docker kill a
  * process sooner by default. The limit is for work that hangs, or that awaits `close` itself.
  */
-const LONGEST_WAIT_MS = 120_000;
+const LONGEST_WAIT_MINUTES = 2;
+
+/** After slow work has returned, its call gets this long to release the lock, or to store the result of `once`. */
+const FINISH_MS = 5_000;
 
 /** How often `close` looks whether the work that it waits for has lost its lock. */
 const POLL_MS = 100;
@@ -30,18 +33,23 @@ export async function closeEngine(
   options: CloseSettings,
 ): Promise<void> {
   const { nodeGroup, activeWaits, callbackCount } = engine;
-  const { clock, platform } = nodeGroup;
+  const { clock, platform, warnings } = nodeGroup;
   const { graceMs } = options;
-  const endMs = clock.monotonicMs() + LONGEST_WAIT_MS;
+  const endMs = clock.monotonicMs() + LONGEST_WAIT_MINUTES * 60_000;
   for (const wait of activeWaits.toArray()) wait.stop(new RedlockClosedError());
   const leases = [...engine.leases.toArray(), ...engine.lostLeases];
 
   await interruptHolders(engine, settings, options);
   const mayWaitLonger = graceMs === undefined && !platform.limitsWaitAtClose;
   if (mayWaitLonger && leases.some(protectsWork)) await waitForSlowWork(engine, leases, endMs);
+  const locked = leases.filter(protectsWork);
   await endBackgroundWork(engine, settings);
   // Tests pass 0, and often leave work running.
-  if (graceMs !== 0 && callbackCount.size > 0) warnOfAbandonedWork(engine, leases);
+  if (graceMs === 0 || callbackCount.size === 0) return;
+  warnings.print(
+    "abandoned work",
+    `close() has stopped waiting, but ${describeAbandonedWork(leases, locked)}. End the process now, or another process can do the same work at the same time`,
+  );
 }
 
 /** Aborts the holders' signals, and gives them `graceMs`: before that with `drain`, and otherwise afterwards. */
@@ -66,14 +74,13 @@ async function waitForSlowWork(
   const { nodeGroup, runningWork, callbackCount } = engine;
   nodeGroup.warnings.print(
     "slow work",
-    `the work under ${quoteResources(leases.filter(protectsWork))} is still running, although its signal has aborted. close() keeps its lock, and waits for up to 2 minutes in all. To wait less, pass graceMs to close(), and then end the process`,
+    `work under ${quoteResources(leases.filter(protectsWork))} is still running, although its signal has aborted. close() waits as long as that work has its lock, up to ${LONGEST_WAIT_MINUTES} minutes in total. To wait less, pass graceMs to close(), and then end the process`,
   );
   for (const lease of leases) if (lease.isManual) lease.extender.close();
   await waitWhile(engine, () => leases.some(protectsWork), endMs);
 
-  // A call whose work has returned still has to release its lock, or to store the result of `once`.
   const isCallFinishing = (): boolean => runningWork.size > callbackCount.size;
-  const finishMs = nodeGroup.clock.monotonicMs() + DEFAULT_GRACE_MS;
+  const finishMs = nodeGroup.clock.monotonicMs() + FINISH_MS;
   await waitWhile(engine, isCallFinishing, Math.min(finishMs, endMs));
 }
 
@@ -97,14 +104,17 @@ async function endBackgroundWork(
   for (const { claim } of lostKeys) claim.writeOptions.abort();
 }
 
-function warnOfAbandonedWork({ nodeGroup }: Engine, leases: readonly LeaseState[]): void {
+/** @param locked - The leases whose work still had its lock when `close` stopped waiting. */
+function describeAbandonedWork(
+  leases: readonly LeaseState[],
+  locked: readonly LeaseState[],
+): string {
   const running = leases.filter(({ runsWork }) => runsWork);
-  // A Redlock forgets a lease that has ended, because work that hangs would keep it in memory for ever.
-  const lock = running.length > 0 ? quoteResources(running) : "a lock that has ended";
-  nodeGroup.warnings.print(
-    "abandoned work",
-    `close() has stopped waiting, but the work under ${lock} is still running. Its lock is no longer extended, so end the process now, or another process can run the same work beside it`,
-  );
+  // A Redlock forgets a lost lease, because work that hangs would keep it in memory for ever.
+  const work = running.length > 0 ? `work under ${quoteResources(running)}` : "a callback";
+  return locked.some(({ runsWork }) => runsWork)
+    ? `${work} is still running, and its lock is no longer extended`
+    : `${work} is still running, and has lost its lock`;
 }
 
 /** Waits while `condition` holds, but at most until `endMs` by the monotonic clock, or until all calls have ended. */

@@ -293,7 +293,9 @@ describe("on the console", () => {
   it("close says that the process must end when it gives up after two minutes", async () => {
     redlock.using("job", hangs);
     await closeAndAdvance({}, 120_000);
-    expect(printed.slice(1)).toEqual([expect.stringMatching(/"job" .* end the process now/)]);
+    expect(printed.slice(1)).toEqual([
+      expect.stringMatching(/"job" .* no longer extended. End the process now/),
+    ]);
   });
 
   it.each([{ graceMs: 500 }, { graceMs: 500, drain: true }])(
@@ -301,7 +303,9 @@ describe("on the console", () => {
     async (options) => {
       redlock.using("job", hangs);
       await closeAndAdvance(options, 1_000);
-      expect(printed).toEqual([expect.stringMatching(/"job" .* end the process now/)]);
+      expect(printed).toEqual([
+        expect.stringMatching(/"job" .* no longer extended. End the process now/),
+      ]);
     },
   );
 
@@ -309,8 +313,26 @@ describe("on the console", () => {
     redlock.using("job", { maxHoldMs: 1_000 }, hangs);
     await vi.advanceTimersByTimeAsync(20_000);
     await closeAndAdvance({}, 5_000);
-    expect(printed).toEqual([expect.stringContaining("end the process now")]);
+    expect(printed).toEqual([expect.stringContaining("has lost its lock. End the process now")]);
   });
+
+  it("close names work that has lost its lock while it waited", async () => {
+    redlock.using("job", { maxHoldMs: 10_000 }, hangs);
+    await closeAndAdvance({}, 20_000);
+    expect(printed.slice(1)).toEqual([expect.stringMatching(/"job" .* has lost its lock/)]);
+  });
+
+  it.each(["release", "handOver"] as const)(
+    "close does not warn of work that goes on after its own %s",
+    async (method) => {
+      redlock.using("job", async (lease) => {
+        await lease[method]();
+        await hangs();
+      });
+      await closeAndAdvance({}, 20_000);
+      expect(printed).toEqual([]);
+    },
+  );
 
   it("close with graceMs: 0 leaves work behind without a warning", async () => {
     redlock.using("job", hangs);
