@@ -1,5 +1,6 @@
 import type { Engine } from "../acquire/engine.ts";
 import { LeaseLostError, QuorumUnreachableError, withUsualCauses } from "../base/errors.ts";
+import type { RedisNode } from "../base/redis-node.ts";
 import { RULES, roundTimeoutMs, type Settings } from "../base/settings.ts";
 import { isComplete, quorumSize } from "../base/tally.ts";
 import { checkLength, checkOption, normalizeResources } from "../base/validate.ts";
@@ -85,7 +86,11 @@ async function attemptRestore(
   const start = readClocks(nodeGroup.clock);
   const undo = engine.restoreUndos.get(handle.token);
   const previous = undo && { undo, isInterrupted: false };
-  const round = claim.restore((node) => mutex.restore(node, claim, former.value), previous);
+  // Both attempts share the call's time for a stall. So if each round trip takes over half of it, and longer than the
+  // node's timeout, a handle that was restored before causes a QuorumUnreachableError while its lock is held.
+  const overtime = { callStartMs: wait.startMs };
+  const build = (node: RedisNode) => mutex.restore(node, claim, former.value);
+  const round = claim.restore(build, { overtime, previous });
   let isLost = false;
   try {
     const verdict = await waitForVerdict(claim, round, wait);

@@ -150,9 +150,32 @@ it("a second receiver on a slow link learns that the lease is lost", async () =>
   const world = new Deployment(1);
   const handle = await handOver(world);
   await world.run(world.redlock().restore(handle));
-  const second = createReceiver(world, [1_200]).restore(handle);
+  // With this TTL, the node's timeout is 500 ms.
+  const second = createReceiver(world, [900]).restore(handle, { ttlMs: 10_000 });
   expect(await world.run(readOutcome(second))).toBe("LEASE_LOST");
 });
+
+it.each([
+  { firstMs: 1_200, secondMs: 700, outcome: "LEASE_LOST", endMs: 1_900 },
+  { firstMs: 1_200, secondMs: 1_900, outcome: UNREACHABLE, endMs: 2_000 },
+  { firstMs: 1_900, secondMs: 400, outcome: "LEASE_LOST", endMs: 2_300 },
+  { firstMs: 1_900, secondMs: 1_900, outcome: UNREACHABLE, endMs: 2_400 },
+])(
+  "if the attempts of a second receiver stall for $firstMs and $secondMs ms, it gets $outcome after $endMs ms",
+  async ({ firstMs, secondMs, outcome, endMs }) => {
+    const world = new Deployment(1);
+    const handle = await handOver(world);
+    await world.run(world.redlock().restore(handle));
+    const delaysMs = [firstMs];
+    world.clock.after(100, () => delaysMs.fill(secondMs));
+    const startMs = world.clock.now;
+
+    const second = createReceiver(world, delaysMs).restore(handle, { ttlMs: 10_000 });
+
+    expect(await world.run(readOutcome(second))).toBe(outcome);
+    expect(world.clock.now - startMs).toBeCloseTo(endMs, -2);
+  },
+);
 
 it.each([
   [1, 1_000],
