@@ -213,7 +213,7 @@ export class Router {
     });
     await search.result;
     if (!signal?.aborted) return this.#findMaster(key);
-    // A sentinel of node-redis 5 has no "client-error" either, so a wait in vain is a sign of an outage.
+    // Before node-redis 6.4, a sentinel has no "client-error" either, so a wait in vain is a sign of an outage.
     if (isSentinel(this.#driver)) this.#servers.noteOutage();
     throw signal.reason;
   }

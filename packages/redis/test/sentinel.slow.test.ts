@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import {
   follow,
   freePort,
@@ -9,8 +10,10 @@ import {
   tcpProxy,
   type WatchedServers,
 } from "@redlatch/test-servers";
-import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import type { Sentinel } from "../src/client.ts";
 import { nodeRedisNode } from "../src/index.ts";
+import { watchForSlowConnection } from "../src/slow-sentinel.ts";
 import { answering, closing, drivers, pause, send, soon } from "./drivers.ts";
 
 const INCREMENT = "return redis.call('INCR', KEYS[1])";
@@ -57,6 +60,34 @@ describe.each(drivers)("a sentinel of $driver", ({ createSentinel }) => {
     return { client, node: nodeRedisNode(client) };
   }
   const findProxy = (server: RealServer) => proxies[watched.servers.indexOf(server)]!;
+
+  it.each([
+    { findingMs: 500, masterMs: 250, isSlow: false },
+    { findingMs: 750, masterMs: 0, isSlow: true },
+    { findingMs: 0, masterMs: 500, isSlow: true },
+  ])(
+    "a first connection that finds its master in $findingMs ms and reaches it in $masterMs ms is slow: $isSlow",
+    async ({ findingMs, masterMs, isSlow }) => {
+      const { client } = make();
+      const onSlow = vi.fn();
+      findProxy(master).halfOpen();
+      // Only the test moves the clock, so the machine's speed plays no part.
+      vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
+      onTestFinished(() => void vi.useRealTimers());
+      watchForSlowConnection(client as unknown as Sentinel, onSlow);
+
+      const named = once(client, "topology-change");
+      const connecting = client.connect();
+      vi.advanceTimersByTime(findingMs);
+      await named;
+      vi.advanceTimersByTime(masterMs);
+      vi.useRealTimers();
+      await findProxy(master).heal();
+      await connecting;
+
+      expect(onSlow).toHaveBeenCalledTimes(isSlow ? 1 : 0);
+    },
+  );
 
   it("subscriptions end even if the ACL denies UNSUBSCRIBE, and when the client closes", async () => {
     const servers = watched.servers;

@@ -69,7 +69,8 @@ export class KnownServers {
    * may have restarted, so its holders get their time. That includes a server that starts after its client. If it has
    * loaded data, nothing shows when it was ready, so a first lock within 10 seconds of its start waits for up to 2.
    *
-   * A slow attempt to connect is no outage, except for a sentinel of node-redis, which may report no refused one.
+   * A slow attempt to connect is no outage, except if a sentinel of node-redis seems to wait for its master, because it
+   * may report no failure.
    *
    * @param address - Set if it concerns only one master of a Cluster.
    */
