@@ -142,6 +142,8 @@ it.each<[string, (redlock: Redlock, stopping: AbortController) => unknown]>([
   };
   const tick = createTick(30_000);
   const settings = { lockTtlMs: 30_000, onUnreachable() {} };
-  await expect(runTick(redlock, tick, job, stopping.signal, settings)).rejects.toThrow();
+  await expect(runTick(redlock, tick, job, stopping.signal, settings)).rejects.toThrow(
+    /shut down|was closed/,
+  );
   expect(await take("two", tick, work).outcome).toBe("ran");
 });
