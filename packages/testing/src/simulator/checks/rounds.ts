@@ -19,7 +19,7 @@ export class Rounds {
   /** Attempts that have failed, but their sender may not know why yet. */
   readonly #unexplained = new Set<Attempt>();
   readonly #touched = new Set<Attempt>();
-  /** The attempts that had denials and no grant when they were decided. */
+  /** The attempts that had denials when they were decided, and no grant that had to count. */
   readonly #onlyDenied = new WeakSet<Attempt>();
 
   constructor(
@@ -108,7 +108,9 @@ export class Rounds {
     this.#undecided.delete(attempt);
     attempt.roundMs = event.elapsedMs;
     attempt.verdict = event.verdict;
-    if (attempt.answered.size > 0 && attempt.granted.size === 0) this.#onlyDenied.add(attempt);
+    // An event also shows a grant that came after its node's timeout, but the round has counted that node as failed.
+    const hasDenial = attempt.answered.size > attempt.granted.size;
+    if (hasDenial && !attempt.hasTimelyGrant) this.#onlyDenied.add(attempt);
     if (event.verdict === "lost") this.abandon(attempt);
     this.#touched.add(attempt);
     return true;

@@ -88,6 +88,8 @@ export interface Attempt {
   isVoteHeldBack: boolean;
   /** Whether an answer may have come after its node's timeout, while other nodes had more time for their backlog. */
   hasLateAnswer: boolean;
+  /** Whether a grant has certainly come before its node's timeout. A later one may not count as a vote. */
+  hasTimelyGrant: boolean;
   /** The options of the lease. Undefined if another client got it by a hand-over. */
   terms: Terms | undefined;
   /** When holding began, by the monotonic clock of its process. */
@@ -195,6 +197,7 @@ export class Attempts {
       abstaining: new Set(),
       isVoteHeldBack: false,
       hasLateAnswer: false,
+      hasTimelyGrant: false,
       terms: undefined,
       heldSinceMs: process.clock.monotonicNowMs(),
       holdLimitMs: Infinity,
