@@ -47,8 +47,8 @@ export class LeakedKeyChecker {
    * … timeouts until the key has expired. So the key stays at most twice as long as the fault.
    */
   #allowedUntilMs(attempt: Attempt, node: SimulatedNode, presence: Presence): number | undefined {
-    const { owner } = attempt;
-    const overMs = Math.max(attempt.overMs ?? Infinity, attempt.workUntilMs, attempt.keptUntilMs);
+    const { owner, backlogUntilMs, workUntilMs, keptUntilMs } = attempt;
+    const overMs = Math.max(attempt.overMs ?? Infinity, backlogUntilMs, workUntilMs, keptUntilMs);
     if (overMs === Infinity || owner.endedMs !== Infinity) return undefined;
     // A suspected node that has not answered the holder gets no repeated release until it answers again.
     const mayBeSilent = !attempt.answered.has(node) || attempt.isHandedOver;

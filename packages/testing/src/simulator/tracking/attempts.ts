@@ -139,6 +139,8 @@ export interface Attempt {
   readonly undo: Map<SimulatedNode, Undo>;
   /** From when on none of its keys may be left. Undefined while it is held, or belongs to another client. */
   overMs: number | undefined;
+  /** Until when its round may have waited for nodes that were answering earlier commands. */
+  backlogUntilMs: number;
   /** When the work of `using` has returned or released, and Infinity before that. A lost lease keeps its keys so long. */
   workUntilMs: number;
   /** Until when the holder of a lost lease may keep its keys, because they may have gone with a server. */
@@ -223,6 +225,7 @@ export class Attempts {
       releasedBy: undefined,
       undo: new Map(),
       overMs: message.sentAtMs + limitMs,
+      backlogUntilMs: 0,
       workUntilMs: 0,
       keptUntilMs: 0,
       standsUntilMs: 0,

@@ -1,6 +1,6 @@
 import type { Fate, Fault } from "@redlatch/testing/simulator";
 import { expect, it } from "vitest";
-import { expectKept, NODE_TIMEOUT_MS, type Part } from "../scenario.ts";
+import { expectKept, findTime, LINK, NODE_TIMEOUT_MS, type Part } from "../scenario.ts";
 
 /** A node whose answers are this far apart does not time out. */
 const STEP_MS = NODE_TIMEOUT_MS * 0.75;
@@ -44,4 +44,18 @@ it("a grant after its node's timeout does not keep the undo of a denied attempt 
   };
   await expectKept([waiter, holder], faults);
   expect(outcomes[0]).toEqual(["granted", "failed", "denied"]);
+});
+
+it("an attempt keeps its key on one node for as long as the others are answering earlier commands", async () => {
+  const others = Array.from({ length: 12 }, (_, index) => `other-${index}`);
+  const faults = [
+    ...others.flatMap((_, index) =>
+      disturb(0, [1, 2], index + 1, { delayReplyMs: STEP_MS * (index + 1) }),
+    ),
+    ...disturb(0, [1, 2], others.length + 1, { loseRequest: true }),
+  ];
+  const traits = { link: { ...LINK, ordered: true } };
+  const options = { nodes: 3, options: { ttlMs: 1_000 }, traits };
+  const result = await expectKept([createBusyClient(others)], faults, options);
+  expect(findTime(result, /n1 release c1-13 1/)).toBeGreaterThan(STEP_MS * others.length);
 });
