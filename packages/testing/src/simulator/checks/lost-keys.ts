@@ -3,6 +3,7 @@ import type { Process } from "../clients/process.ts";
 import { commandTtlMs, isGrant, type Message } from "../network/message.ts";
 import type { SimulatedNode } from "../nodes/simulated-node.ts";
 import type { Attempts } from "../tracking/attempts.ts";
+import type { Comparisons } from "../tracking/comparisons.ts";
 import { KeyInquiry } from "../tracking/key-inquiry.ts";
 import { ServerRuns } from "../tracking/server-runs.ts";
 import type { Tenure, Tenures } from "../tracking/tenures.ts";
@@ -21,14 +22,22 @@ export class LostKeys {
   readonly #limitMs: number;
   /** If more nodes than this lack the keys, no quorum has them. */
   readonly #tooMany: number;
-  readonly #runs = new ServerRuns();
+  readonly #runs: ServerRuns;
   /** The repairs that were sent after a loss. */
   readonly #putBacks = new WeakSet<Message>();
 
-  constructor(world: World, tenures: Tenures, attempts: Attempts, traits: Traits, quorum: number) {
+  constructor(
+    world: World,
+    tenures: Tenures,
+    attempts: Attempts,
+    comparisons: Comparisons,
+    traits: Traits,
+    quorum: number,
+  ) {
     this.#world = world;
     this.#tenures = tenures;
     this.#attempts = attempts;
+    this.#runs = new ServerRuns(world, comparisons);
     this.#checksServers = traits.checksServers === true;
     this.#limitMs = traits.settings.nodeTimeoutMs;
     this.#tooMany = traits.nodes - quorum;

@@ -2,11 +2,27 @@ import type { NodeReply } from "../../redis/memory-node.ts";
 import { isGrant, type Message } from "../network/message.ts";
 import { withoutLine } from "../nodes/node-lines.ts";
 import type { SimulatedNode } from "../nodes/simulated-node.ts";
+import type { World } from "../world.ts";
+import type { Comparisons } from "./comparisons.ts";
+
+/** A reply that says that a run of a server has the keys. */
+interface Grant {
+  readonly run: number;
+  readonly message: Message;
+  readonly answeredMs: number;
+}
 
 /** Tracks which run of each server has last told a process that it has the keys of a token. */
 export class ServerRuns {
+  readonly #world: World;
+  readonly #comparisons: Comparisons;
   readonly #executedBy = new WeakMap<Message, number>();
-  readonly #grantedBy = new Map<string, Map<SimulatedNode, number>>();
+  readonly #grants = new Map<string, Map<SimulatedNode, Grant[]>>();
+
+  constructor(world: World, comparisons: Comparisons) {
+    this.#world = world;
+    this.#comparisons = comparisons;
+  }
 
   executed(message: Message, node: SimulatedNode): void {
     this.#executedBy.set(message, node.run);
@@ -16,16 +32,32 @@ export class ServerRuns {
     const run = this.#executedBy.get(message);
     if (run === undefined || !mayHaveKeys(withoutLine(reply), message.token)) return;
     const name = nameKeys(message.from, message.token);
-    const runs = this.#grantedBy.getOrInsertComputed(name, () => new Map<SimulatedNode, number>());
+    const byNode = this.#grants.getOrInsertComputed(name, () => new Map<SimulatedNode, Grant[]>());
+    const grants = byNode.getOrInsert(node, []);
     // The replies to other scripts are not known well enough to show that a later run has the keys.
     const isCertain = message.upkeep !== undefined && isGrant(reply);
-    if (isCertain || !runs.has(node)) runs.set(node, run);
+    if (isCertain || grants.length === 0)
+      grants.push({ run, message, answeredMs: this.#world.nowMs });
   }
 
   /** Returns the nodes whose server was replaced since it had the keys. */
   listReplaced(processId: string, token: string): SimulatedNode[] {
-    const runs = this.#grantedBy.get(nameKeys(processId, token)) ?? [];
-    return [...runs].filter(([node, run]) => run < node.run).map(([node]) => node);
+    const byNode = this.#grants.get(nameKeys(processId, token)) ?? [];
+    return [...byNode]
+      .filter(([node, grants]) => this.#findKnownRun(grants) < node.run)
+      .map(([node]) => node);
+  }
+
+  /**
+   * Returns the last run whose grant the holder must have counted. Without its comparison, the grant of an extension is
+   * a failed vote, so the holder still takes the keys to be those of the earlier run.
+   */
+  #findKnownRun(grants: readonly Grant[]): number {
+    const counted = grants.findLast(
+      ({ message, answeredMs }) =>
+        message.upkeep !== "extension" || !this.#comparisons.mayHoldBack(message, answeredMs),
+    );
+    return (counted ?? (grants[0] as Grant)).run;
   }
 }
 
