@@ -1,7 +1,7 @@
 import type { Process } from "../clients/process.ts";
 import type { SimulatedNode } from "../nodes/simulated-node.ts";
 import type { Attempts } from "../tracking/attempts.ts";
-import { type Belief, describeBelief } from "../tracking/belief.ts";
+import { type Belief, describeBelief, type ExtensionGrant } from "../tracking/belief.ts";
 import type { OwnershipTracker } from "../tracking/ownership-tracker.ts";
 import type { World } from "../world.ts";
 
@@ -38,6 +38,7 @@ export class Renewals {
       if (belief.lease.token !== token) continue;
       const asked = belief.keys.map((key) => node.keys.find(key, nowMs)?.askedMs ?? Infinity);
       belief.confirmed.set(node, { atMs: nowMs, askedMs: Math.max(...asked) });
+      this.#allowRepairsAfterConfirmation(belief);
     }
   }
 
@@ -77,33 +78,54 @@ export class Renewals {
     const { nowMs } = this.#world;
     // The renewal was reported by an event and by a result.
     if (belief.renewedMs === nowMs) return;
-    const { dipMs, confirmed, process } = belief;
-    // A process that stood still sends the repairs when it goes on.
-    const repairedUntilMs = Math.max(belief.repairedUntilMs, process.caughtUpMs);
-    const sinceMs = Math.max(dipMs ?? Infinity, repairedUntilMs);
-    const unbroken = [...confirmed.values()].filter(
-      ({ atMs, askedMs }) => dipMs === undefined || atMs < dipMs || askedMs <= sinceMs,
-    );
-    if (confirmed.size < this.#quorum || unbroken.length < this.#blocking) {
+    const { dipMs, confirmed } = belief;
+    const unbroken = countUnbroken(belief, [...confirmed.values()]);
+    if (confirmed.size < this.#quorum || unbroken < this.#blocking) {
       const since = dipMs === undefined ? "" : `, a quorum had lost the keys at ${shown(dipMs)}`;
-      const message = `renewed by ${confirmed.size} nodes, of which ${unbroken.length} have kept the keys${since}`;
+      const message = `renewed by ${confirmed.size} nodes, of which ${unbroken} have kept the keys${since}`;
       this.#world.violate("renewal", `${describeBelief(belief)} ${message}`);
     }
     const extension = this.#attempts.get(belief.lease.token)?.extension;
     // The next round may have been sent before the caller learns of this round's result.
     if (extension && extension.sentMs < nowMs) extension.isRenewed = true;
-    const roundMs = Math.max(extension?.sentMs ?? nowMs, process.lastStillEndMs);
     belief.renewedMs = nowMs;
-    belief.repairedUntilMs = roundMs + this.#limitMs * 1.1 + 2;
+    this.#allowRepairs(belief, extension?.sentMs ?? nowMs);
     belief.dipMs = undefined;
     confirmed.clear();
     this.#ownership.refresh(belief);
+  }
+
+  /**
+   * After a restart, a holder asks for its keys without moving its deadline, so no event reports that round. If its
+   * grants would justify a renewal, it is also followed by the same repairs.
+   */
+  #allowRepairsAfterConfirmation(belief: Belief): void {
+    const extension = this.#attempts.get(belief.lease.token)?.extension;
+    if (!extension?.mayConfirm) return;
+    const grants = [...belief.confirmed.values()].filter(({ atMs }) => atMs >= extension.sentMs);
+    if (grants.length >= this.#quorum && countUnbroken(belief, grants) >= this.#blocking)
+      this.#allowRepairs(belief, extension.sentMs);
+  }
+
+  /** Nodes without the keys get them again when the round is complete. */
+  #allowRepairs(belief: Belief, sentMs: number): void {
+    const roundMs = Math.max(sentMs, belief.process.lastStillEndMs);
+    belief.repairedUntilMs = roundMs + this.#limitMs * 1.1 + 2;
   }
 
   /** Returns when the last round of extension was sent. */
   #sentMs({ lease }: Belief, otherwiseMs: number): number {
     return this.#attempts.get(lease.token)?.extension?.sentMs ?? otherwiseMs;
   }
+}
+
+/** Counts the grants of keys that a node has held since a quorum did, or was sent again after a successful round. */
+function countUnbroken(belief: Belief, grants: readonly ExtensionGrant[]): number {
+  const { dipMs, repairedUntilMs, process } = belief;
+  if (dipMs === undefined) return grants.length;
+  // A process that stood still sends the repairs when it goes on.
+  const sinceMs = Math.max(dipMs, repairedUntilMs, process.caughtUpMs);
+  return grants.filter(({ atMs, askedMs }) => atMs < dipMs || askedMs <= sinceMs).length;
 }
 
 const shown = (ms: number): string => `${ms.toFixed(2)} ms`;

@@ -3,6 +3,12 @@ import { MAX_LATENESS_MS, type Process } from "../clients/process.ts";
 import type { SimulatedNode } from "../nodes/simulated-node.ts";
 import type { World } from "../world.ts";
 
+/** When a node has extended the keys of a lease, and when it was asked to set them. */
+export interface ExtensionGrant {
+  readonly atMs: number;
+  readonly askedMs: number;
+}
+
 /** A lease from the view of its holder. */
 export interface Belief {
   readonly process: Process;
@@ -19,10 +25,10 @@ export interface Belief {
   lastDipMs: number;
   /** When its last renewal was reported. */
   renewedMs: number;
-  /** Until when nodes that had lost the keys were sent them again after the last renewal. */
+  /** Until when nodes that had lost the keys were sent them again after the last renewal or confirmation. */
   repairedUntilMs: number;
   /** The last extension that each node has confirmed since the last successful round. */
-  readonly confirmed: Map<SimulatedNode, { readonly atMs: number; readonly askedMs: number }>;
+  readonly confirmed: Map<SimulatedNode, ExtensionGrant>;
   /** Whether its holder has started to release it. */
   isGivenBack: boolean;
   isOver: boolean;

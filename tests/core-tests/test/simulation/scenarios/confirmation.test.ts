@@ -28,3 +28,23 @@ it.each([
     expect(historyLines(result).filter((line) => line.includes("gets back"))).toHaveLength(nodes);
   },
 );
+
+it("repairs after confirmations count at the next renewal, even if a node has lost the keys just before them", async () => {
+  const faults: Fault[] = [
+    { kind: "crash-node", atMs: 10, node: 0, durationMs: 2, survives: "none" },
+    // The second node is flushed after its grant, and before the repair that follows this denial.
+    { ...TO_FIRST_NODE, command: "extend", nth: 1, delayReplyMs: 12 },
+    { kind: "flush", atMs: 30, node: 1 },
+    // Another confirmation repairs the second node before the first renewal.
+    { kind: "crash-node", atMs: 42, node: 2, durationMs: 1, survives: "all" },
+  ];
+  const result = await expectKept([worker], faults, SERVER_CHECK);
+  const lines = historyLines(result);
+  const afterFlush = lines.slice(lines.indexOf("n2 FLUSHALL"));
+  expect(findTime(result, /n2 extend c1-1 1/)).toBeLessThan(findTime(result, /FLUSHALL/));
+  expect(afterFlush.filter((line) => line.includes("acquire c1-1")).slice(0, 2)).toEqual([
+    "n1 acquire c1-1 1",
+    "n2 acquire c1-1 1",
+  ]);
+  expect(lines).not.toContain("c1 has lost a");
+});
