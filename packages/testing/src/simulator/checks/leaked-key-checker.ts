@@ -48,12 +48,12 @@ export class LeakedKeyChecker {
    */
   #allowedUntilMs(attempt: Attempt, node: SimulatedNode, presence: Presence): number | undefined {
     const { owner, backlogUntilMs, workUntilMs, keptUntilMs } = attempt;
-    const overMs = Math.max(attempt.overMs ?? Infinity, backlogUntilMs, workUntilMs, keptUntilMs);
+    const overMs = Math.max(attempt.overMs ?? Infinity, workUntilMs, keptUntilMs);
     if (overMs === Infinity || owner.endedMs !== Infinity) return undefined;
     // A suspected node that has not answered the holder gets no repeated release until it answers again.
     const mayBeSilent = !attempt.answered.has(node) || attempt.isHandedOver;
     if (attempt.undo.get(node)?.isSuspected && mayBeSilent) return undefined;
-    const troubleMs = attempt.troubles.get(node) ?? 0;
+    const troubleMs = Math.max(attempt.troubles.get(node) ?? 0, backlogUntilMs);
     const quietMs = Math.max(overMs, presence.sinceMs, troubleMs, owner.lastStillEndMs);
     const againMs = quietMs + (quietMs - overMs) * 1.05 + 4.5 * this.#limitMs + 5;
     const allowedMs = Math.max(againMs, attempt.standsUntilMs + 2);

@@ -139,7 +139,7 @@ export interface Attempt {
   readonly undo: Map<SimulatedNode, Undo>;
   /** From when on none of its keys may be left. Undefined while it is held, or belongs to another client. */
   overMs: number | undefined;
-  /** Until when its round may have waited for nodes that were answering earlier commands. */
+  /** Until when its round or that of its release may have waited for nodes that were answering earlier commands. */
   backlogUntilMs: number;
   /** When the work of `using` has returned or released, and Infinity before that. A lost lease keeps its keys so long. */
   workUntilMs: number;

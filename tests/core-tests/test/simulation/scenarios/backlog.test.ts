@@ -46,16 +46,48 @@ it("a grant after its node's timeout does not keep the undo of a denied attempt 
   expect(outcomes[0]).toEqual(["granted", "failed", "denied"]);
 });
 
+const OTHERS = Array.from({ length: 12 }, (_, index) => `other-${index}`);
+const BACKLOG_MS = STEP_MS * OTHERS.length;
+const ORDERED = {
+  nodes: 3,
+  options: { ttlMs: 1_000 },
+  traits: { link: { ...LINK, ordered: true } },
+};
+
+/** The nodes answer the acquisitions of the other locks one by one. */
+const delayOthers = (nodes: readonly number[], firstNth: number): Fault[] =>
+  OTHERS.flatMap((_, index) =>
+    disturb(0, nodes, firstNth + index, { delayReplyMs: STEP_MS * (index + 1) }),
+  );
+
 it("an attempt keeps its key on one node for as long as the others are answering earlier commands", async () => {
-  const others = Array.from({ length: 12 }, (_, index) => `other-${index}`);
   const faults = [
-    ...others.flatMap((_, index) =>
-      disturb(0, [1, 2], index + 1, { delayReplyMs: STEP_MS * (index + 1) }),
-    ),
-    ...disturb(0, [1, 2], others.length + 1, { loseRequest: true }),
+    ...delayOthers([1, 2], 1),
+    ...disturb(0, [1, 2], OTHERS.length + 1, { loseRequest: true }),
   ];
-  const traits = { link: { ...LINK, ordered: true } };
-  const options = { nodes: 3, options: { ttlMs: 1_000 }, traits };
-  const result = await expectKept([createBusyClient(others)], faults, options);
-  expect(findTime(result, /n1 release c1-13 1/)).toBeGreaterThan(STEP_MS * others.length);
+  const result = await expectKept([createBusyClient(OTHERS)], faults, ORDERED);
+  expect(findTime(result, /n1 release c1-13 1/)).toBeGreaterThan(BACKLOG_MS);
+});
+
+it("a lost release is repeated only after its node has answered the earlier commands", async () => {
+  const releasing: Part = async (client) => {
+    const holding = await client.acquire("a");
+    const calls = OTHERS.map((resource) => client.using(resource, {}, async () => {}));
+    await client.sleep(1);
+    await Promise.all([holding.release(), ...calls]);
+  };
+  const lostReleases = [0, 1, 2].map(
+    (node): Fault => ({
+      kind: "message",
+      atMs: 0,
+      client: 0,
+      node,
+      command: "release",
+      nth: 1,
+      loseRequest: true,
+    }),
+  );
+  const faults = [...delayOthers([0, 1, 2], 2), ...lostReleases];
+  const result = await expectKept([releasing], faults, ORDERED);
+  expect(findTime(result, /n1 release c1-1 1/)).toBeGreaterThan(BACKLOG_MS);
 });
