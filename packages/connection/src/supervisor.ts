@@ -4,6 +4,7 @@ import {
   isServerError,
   type RedisNode,
   type ReplacementListener,
+  type ReturningHolders,
 } from "@redlatch/core/internal";
 import type { UserClient } from "./driver.ts";
 import { type CloseOptions, LockConnection } from "./replacement/lock-connection.ts";
@@ -85,7 +86,7 @@ export class Supervisor {
   get watchServer(): RedisNode["watchServer"] {
     return this.#isWorkerd
       ? undefined
-      : (listener, listKeys) => this.#watchServer(listener, listKeys);
+      : (listener, listKeys, returning) => this.#watchServer(listener, listKeys, returning);
   }
 
   /** Call it when the user's client reports an error of its connection. */
@@ -121,11 +122,15 @@ export class Supervisor {
     this.#subscriber().close();
   }
 
-  #watchServer(listener: ReplacementListener, listKeys: () => readonly string[]): () => void {
+  #watchServer(
+    listener: ReplacementListener,
+    listKeys: () => readonly string[],
+    returning: ReturningHolders | undefined,
+  ): () => void {
     const { connection } = this.#sender();
     const findAddress = (key: string): string | undefined =>
       connection.current?.driver.findMaster?.(key)?.address;
-    const end = this.#servers.watch({ listener, listKeys, findAddress });
+    const end = this.#servers.watch({ listener, listKeys, returning, findAddress });
     if (connection.current?.isClosed) this.#reconnector?.start();
     return end;
   }

@@ -1,5 +1,11 @@
 import { expect, it } from "vitest";
-import { isAuxiliaryKey, lineChannel, lineKey, parsePermitName } from "../src/base/key-names.ts";
+import {
+  isAuxiliaryKey,
+  lineChannel,
+  lineKey,
+  parsePermitName,
+  returnNoticeKey,
+} from "../src/base/key-names.ts";
 
 const node = { name: "a", send: async () => 1 };
 const prefixed = { ...node, keyPrefix: "{" };
@@ -9,6 +15,11 @@ function combine(parts: readonly string[], count: number): string[] {
   if (count === 0) return [""];
   return ["", ...combine(parts, count - 1).flatMap((text) => parts.map((part) => text + part))];
 }
+
+it("the return notice matches the pattern by which released versions leave a key out of their list", () => {
+  expect(returnNoticeKey("lock:")).toMatch(/^lock:.*:line%(25)?7B/);
+  expect(isAuxiliaryKey(returnNoticeKey(""))).toBe(true);
+});
 
 it("all short keys are read as by the patterns of the released versions", () => {
   const differences = combine(["{", "}", ":line{", "#1", "\n"], 7).filter((key) => {

@@ -121,7 +121,8 @@ export class Router {
       const master = isCluster(driver) ? this.#findMaster(key) : undefined;
       return master && nodeName(master);
     };
-    return (listener, listKeys) => this.#servers.watch({ listener, listKeys, findAddress });
+    return (listener, listKeys, returning) =>
+      this.#servers.watch({ listener, listKeys, returning, findAddress });
   }
 
   async send(command: Command, options: SendOptions, name: string): Promise<unknown> {

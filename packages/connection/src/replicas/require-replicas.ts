@@ -1,5 +1,5 @@
 import type { Command } from "@redlatch/core";
-import { NODES_READ_SERVER } from "@redlatch/core/internal";
+import { NODES_READ_SERVER, NODES_UPDATE_RETURN_NOTICE } from "@redlatch/core/internal";
 import type { Connection, KnownMaster, Master, UserClient } from "../driver.ts";
 import { runOnMaster } from "../run-on-master.ts";
 import { Acknowledgements } from "./acknowledgements.ts";
@@ -66,6 +66,9 @@ function awaitReplicas(
   };
 }
 
-/** Only scripts yield votes. The reading of a server is a script, too, but has to work while replicas are missing. */
+/** Only scripts yield votes. Those of the server check do not, and have to work while replicas are missing. */
 const isVote = ([name, script, _keyCount, key]: Command): boolean =>
-  name.startsWith("EVAL") && key !== undefined && script !== NODES_READ_SERVER.lua;
+  name.startsWith("EVAL") &&
+  key !== undefined &&
+  script !== NODES_READ_SERVER.lua &&
+  script !== NODES_UPDATE_RETURN_NOTICE.lua;

@@ -1,6 +1,7 @@
 import {
   errorText,
   LOCKS_AT_RISK,
+  MAX_PAUSE_MS,
   markNotSent,
   markOwnError,
   markPaused,
@@ -13,6 +14,16 @@ import type { Eviction } from "./reading.ts";
 export function pauseError(leftMs: number, noticedMs: number): Error {
   const why = `quarantined for another ${leftMs} ms: it has restarted or failed over, or has just started, and may have forgotten locks that are still in use. Wait, or turn this pause off with restartGuard: false`;
   return markPaused(new Error(why), leftMs, noticedMs);
+}
+
+/** Whether a script has abstained because its server has a return notice. */
+export const hasMetNotice = (abstention: unknown): boolean =>
+  errorText(abstention).includes("until holders have returned");
+
+/** The error of a server that has a return notice. It counts as a pause that lasts until the call asks again. */
+export function returningHoldersError(delayMs: number, noticedMs: number): Error {
+  const why = `it has restarted or failed over, and grants no new lock while returning holders put their keys back, which takes each at most ${MAX_PAUSE_MS} ms. Wait, or turn this pause off with restartGuard: false`;
+  return markPaused(markOwnError(new Error(why), "returning holders"), delayMs, noticedMs);
 }
 
 /** The error of a server that has just started. Undefined if the script has abstained for another reason. */

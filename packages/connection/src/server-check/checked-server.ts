@@ -4,15 +4,22 @@ import {
   isLoading,
   type LostKeysCheck,
   markNeedsResend,
+  returnNoticeKey,
   type ServerCheck,
 } from "@redlatch/core/internal";
 import type { KnownMaster } from "../driver.ts";
 import { sleep, startBackgroundTimer } from "../runtime/timer.ts";
 import { GRACE_MS, POLL_MS } from "../time-limits.ts";
-import { evictionError, findYoungError, pauseError } from "./abstention.ts";
+import {
+  evictionError,
+  findYoungError,
+  hasMetNotice,
+  pauseError,
+  returningHoldersError,
+} from "./abstention.ts";
 import type { KnownServers } from "./known-servers.ts";
 import { type Eviction, type Reading, type Run, readServer } from "./reading.ts";
-import { isRefusal } from "./refusal.ts";
+import { isNoticeRefusal, isRefusal } from "./refusal.ts";
 import { type Contact, LEAST_AGE_MS, type ServerHistory } from "./server-history.ts";
 
 /** How often a server that may evict, or that has refused its reading, is read while it gets new locks. */
@@ -33,6 +40,8 @@ export class CheckedServer implements Contact {
   readonly #servers: KnownServers;
   readonly #master: KnownMaster;
   readonly #history: ServerHistory;
+  /** What the client puts before declared keys. */
+  readonly #clientPrefix: string;
   #answeredMs = -Infinity;
   #doubtedMs = Infinity;
   /** When the last reading was sent. */
@@ -47,11 +56,12 @@ export class CheckedServer implements Contact {
   #reading: Promise<void> | undefined;
   #cancelRepeat: (() => void) | undefined;
 
-  constructor(servers: KnownServers, master: KnownMaster) {
+  constructor(servers: KnownServers, master: KnownMaster, clientPrefix = "") {
     this.openedMs = servers.clock.monotonicMs();
     this.#clock = servers.clock;
     this.#servers = servers;
     this.#master = master;
+    this.#clientPrefix = clientPrefix;
     this.#history = servers.add(master.address, this);
   }
 
@@ -118,9 +128,15 @@ export class CheckedServer implements Contact {
     // Until the first reading, the options tell the script which run to expect.
     const comparedRun = this.#readMs === undefined ? this.#history.run : undefined;
     return master.send([...command, ...options], key).catch(async (error) => {
+      if (options.includes("notice") && isNoticeRefusal(error)) {
+        this.#history.noteNoticeRefusal();
+        throw markNeedsResend(new Error("the server refuses undeclared keys"));
+      }
       if (!isAbstention(error)) throw error;
       const abstention =
-        findYoungError(error, check) ?? (await this.#explainAbstention(key, check, comparedRun));
+        findYoungError(error, check) ??
+        this.#findNoticeError(error) ??
+        (await this.#explainAbstention(key, check, comparedRun));
       this.noteAnswer(key, nowMs);
       throw abstention ?? markNeedsResend(new Error("the server was still being checked"));
     });
@@ -177,11 +193,29 @@ export class CheckedServer implements Contact {
     if (this.#pauseLeftMs(check, nowMs) > 0 || (!isOutdated && isTooFull(this.#eviction, check)))
       return ["abstains", "1"];
     if (this.#history.isUnreadable) return undefined;
-    const age = this.#mayBeYoung(check, nowMs) ? ["age", `${LEAST_AGE_MS}`] : undefined;
-    if (!isOutdated) return age;
+    const start = this.#chooseStartOptions(check, nowMs);
+    if (!isOutdated) return start;
     const risk = refusedRisk === undefined ? [] : ["risk", `${refusedRisk}`];
-    const options = [...risk, ...(age ?? []), ...this.#chooseRestartOptions(check, nowMs)];
+    const options = [...risk, ...(start ?? []), ...this.#chooseRestartOptions(check, nowMs)];
     return options.length > 0 ? options : undefined;
+  }
+
+  /** The options with which a server that may be new leaves the first turn to the holders. */
+  #chooseStartOptions(check: ServerCheck, nowMs: number): string[] | undefined {
+    const age = this.#mayBeYoung(check, nowMs) ? ["age", `${LEAST_AGE_MS}`] : undefined;
+    if (check.keyPrefix === undefined || !this.#mayHaveNotice(check, nowMs)) return age;
+    return [...(age ?? []), "notice", this.#clientPrefix + returnNoticeKey(check.keyPrefix)];
+  }
+
+  #mayHaveNotice({ pauseMs }: ServerCheck, nowMs: number): boolean {
+    if (pauseMs === 0 || !this.#history.allowsNotices) return false;
+    return this.#history.run ? nowMs < this.#history.noticesUntilMs : !this.isRead;
+  }
+
+  #findNoticeError(abstention: unknown): Error | undefined {
+    if (!hasMetNotice(abstention)) return undefined;
+    const delayMs = this.#history.planNoticePoll();
+    return returningHoldersError(delayMs, this.#history.noticedMs);
   }
 
   /** A server that has replaced a known one needs no such doubt, because it gets the longer pause. */
@@ -235,7 +269,7 @@ export class CheckedServer implements Contact {
   async #readAndNote(key: string): Promise<void> {
     const sentMs = this.#clock.monotonicMs();
     this.#askedMs = sentMs;
-    const reading = await this.#readUnlessRefused(key);
+    const reading = await this.#readAndLeaveNotices(key, sentMs);
     // A faster reading may have chosen another shard as the checked one.
     if (this.#mayLeadToOtherShard(key)) return;
     if (sentMs < this.#notedAskMs) return;
@@ -247,8 +281,29 @@ export class CheckedServer implements Contact {
     this.noteAnswer(key, sentMs);
   }
 
-  #readUnlessRefused(key: string): Promise<Reading | undefined> {
-    return readServer(this.#master, key, this.#clock).catch((error) => {
+  /** If the server is not the one that the holders know, the reading leaves their return notices there. */
+  #readAndLeaveNotices(key: string, sentMs: number): Promise<Reading | undefined> {
+    const knownId = this.#history.run?.id;
+    const notices = this.#history.allowsNotices ? this.#servers.listNotices() : [];
+    if (knownId === undefined || notices.length === 0) return this.#readUnlessRefused(key);
+    const args = [knownId, ...notices.flatMap((notice) => notice.describe())];
+    return this.#readUnlessRefused(key, args).then((reading) => {
+      if (!reading?.run) return reading;
+      const route = { master: this.#master, key, runId: reading.run.id };
+      for (const notice of notices) {
+        if (route.runId === knownId) notice.follow(route);
+        else notice.keep(route, sentMs);
+      }
+      return reading;
+    });
+  }
+
+  #readUnlessRefused(key: string, noticeArgs?: readonly string[]): Promise<Reading | undefined> {
+    return readServer(this.#master, key, this.#clock, noticeArgs).catch((error) => {
+      if (noticeArgs && isNoticeRefusal(error)) {
+        this.#history.noteNoticeRefusal();
+        return this.#readUnlessRefused(key);
+      }
       const isUnreadNode = this.#servers.key === undefined && !this.#master.isLost?.();
       if (!isRefusal(error, { isUnreadNode })) throw error;
       return undefined;

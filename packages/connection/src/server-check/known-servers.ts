@@ -4,10 +4,12 @@ import {
   isLoginRefused,
   LinkedList,
   type ReplacementListener,
+  type ReturningHolders,
   systemClock,
 } from "@redlatch/core/internal";
 import { GRACE_MS } from "../time-limits.ts";
 import { NEVER_PROMOTED, type Reading, type Run } from "./reading.ts";
+import { ReturnNotice } from "./return-notice.ts";
 import { type Contact, ServerHistory } from "./server-history.ts";
 
 /** Each restart of a shard adds a run, so the oldest ones are dropped. No Cluster has this many masters. */
@@ -17,6 +19,7 @@ const MAX_OTHER_SHARDS = 1_000;
 interface Holders {
   readonly listener: ReplacementListener;
   readonly listKeys: () => readonly string[];
+  readonly returning: ReturningHolders | undefined;
   /** Finds the master of a key in a Cluster. Undefined if that is not known. */
   readonly findAddress: (key: string) => string | undefined;
 }
@@ -27,6 +30,7 @@ export class KnownServers {
   readonly clock: Clock;
   readonly #histories = new Map<string | undefined, ServerHistory>();
   readonly #holders = new LinkedList<Holders>();
+  readonly #notices = new WeakMap<ReturningHolders, ReturnNotice>();
   #key: string | undefined;
   /** The run IDs of the unchecked shards behind a proxy or a Cluster client. */
   #otherShards: readonly string[] = [];
@@ -56,7 +60,20 @@ export class KnownServers {
   /** Serves `RedisNode.watchServer`. */
   watch(holders: Holders): () => void {
     const link = this.#holders.add(holders);
-    return () => this.#holders.delete(link);
+    return () => {
+      this.#holders.delete(link);
+      if (holders.returning) this.#notices.get(holders.returning)?.noteNoHolders();
+    };
+  }
+
+  /** The return notice of each Redlock that has holders now. */
+  listNotices(): ReturnNotice[] {
+    const create = (holders: ReturningHolders) => new ReturnNotice(holders, this.clock);
+    return this.#holders
+      .toArray()
+      .flatMap(({ returning }) =>
+        returning ? this.#notices.getOrInsertComputed(returning, create) : [],
+      );
   }
 
   /** The keys that this process holds on the node, or looks after. */

@@ -44,17 +44,23 @@ export interface Reading {
 /** What `INFO replication` contains on a server that was never promoted. */
 export const NEVER_PROMOTED = "second_repl_offset:-1";
 
-/** Asks in a script, because twemproxy closes a connection that gets INFO. */
+/**
+ * Asks in a script, because twemproxy closes a connection that gets INFO.
+ *
+ * @param args - Those with which the script leaves return notices.
+ */
 export async function readServer(
   master: Pick<KnownMaster, "address" | "send">,
   key: string,
   clock: Clock,
+  args: readonly string[] = [],
 ): Promise<Reading> {
   // A proxy needs a key to choose its server. The master of a Cluster might redirect one.
   const isInCluster = master.address !== undefined;
   const keys = isInCluster ? [] : [key];
   const sentMs = clock.monotonicMs();
-  const reply = await master.send(["EVAL", NODES_READ_SERVER.lua, `${keys.length}`, ...keys], key);
+  const words = [`${keys.length}`, ...keys, ...args];
+  const reply = await master.send(["EVAL", NODES_READ_SERVER.lua, ...words], key);
   const info = replyText(reply ?? "");
   const policy = readField(info, "maxmemory_policy");
   const risk = Number(readField(info, "eviction_risk"));

@@ -7,6 +7,7 @@ import {
   isReplica,
   isUnanswered,
   isUnsupported,
+  returnNoticeKey,
 } from "@redlatch/core/internal";
 
 /** The replies of a server that will soon answer again. The second half is for drivers that rename or remove codes. */
@@ -18,6 +19,12 @@ const isTemporary = (error: unknown): boolean =>
 
 const isReply = (error: unknown): boolean =>
   !isNotSent(error) && !isConnectionLost(error) && !isUnanswered(error);
+
+/** Whether a script has failed because it has not declared the return notice, on a server that lets no script catch that. */
+export function isNoticeRefusal(error: unknown): boolean {
+  const text = errorText(error);
+  return text.includes(returnNoticeKey("")) || /undeclared key/i.test(text);
+}
 
 /**
  * Whether the error of a reading means that the server does not allow readings, so that locks go on without its checks.

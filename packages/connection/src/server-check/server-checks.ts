@@ -149,7 +149,7 @@ export class ServerChecks {
   }
 
   #add(owner: OwnConnection | KnownMaster, master: KnownMaster): CheckedServer {
-    const server = new CheckedServer(this.#servers, master);
+    const server = new CheckedServer(this.#servers, master, this.#client.keyPrefix);
     this.#checked.set(owner, server);
     return server;
   }

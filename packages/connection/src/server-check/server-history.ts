@@ -31,6 +31,11 @@ const UNSEEN_LOADING_MS = 8_000;
 /** An address is remembered for this long after its last connection, because work can outlast a long outage. */
 const REMEMBER_MS = 3_600_000;
 
+/** Calls that have met a return notice ask again at least this far apart, so that thousands do not slow the holders down. */
+const NOTICE_POLL_GAP_MS = 1;
+/** But none of them sleeps for longer than this. */
+const LONGEST_NOTICE_POLL_MS = 2_000;
+
 const hasLedToServer = ({ openedMs, endedMs }: Contact): boolean =>
   endedMs - openedMs > SHORTEST_CONTACT_MS;
 
@@ -58,6 +63,9 @@ export class ServerHistory {
   /** When the server last rejected a reading because it was loading its data. */
   #loadingMs = -Infinity;
   #youngUntilMs = -Infinity;
+  /** When the last call that has met a return notice asks again. */
+  #noticePollMs = -Infinity;
+  #refusesNotices = false;
   #isClosed = false;
   #wasReadable = true;
 
@@ -93,6 +101,17 @@ export class ServerHistory {
   /** Until when the known run may lack `LEAST_AGE_MS`. Only a script can tell exactly. */
   get youngUntilMs(): number {
     return this.#youngUntilMs;
+  }
+
+  /** Whether scripts may use a return notice. In a Cluster, its key would belong to only one of the masters. */
+  get allowsNotices(): boolean {
+    return this.address === undefined && !this.run?.isInCluster && !this.#refusesNotices;
+  }
+
+  /** Until when the known run may have a return notice. Holders that come within their time keep it for up to a pause. */
+  get noticesUntilMs(): number {
+    const startedMs = Math.max(this.#youngUntilMs, this.holdersFirstUntilMs);
+    return Math.max(startedMs, this.#replacedMs, this.#noticePollMs) + MAX_PAUSE_MS;
   }
 
   /** When this process has noticed the last restart or failover. */
@@ -165,6 +184,20 @@ export class ServerHistory {
       this.#readyMs,
       Math.max(this.#clock.monotonicMs(), this.#earliestReadyMs),
     );
+  }
+
+  /** Notes that a call has met a return notice, and returns how long it sleeps. Holders can remove that at any time. */
+  planNoticePoll(): number {
+    const nowMs = this.#clock.monotonicMs();
+    if (this.#noticedMs === -Infinity) this.#noticedMs = nowMs;
+    const untilTurnMs = this.#noticePollMs + NOTICE_POLL_GAP_MS - nowMs;
+    const delayMs = Math.min(Math.max(POLL_MS, untilTurnMs), LONGEST_NOTICE_POLL_MS);
+    this.#noticePollMs = nowMs + delayMs;
+    return Math.ceil(delayMs);
+  }
+
+  noteNoticeRefusal(): void {
+    this.#refusesNotices = true;
   }
 
   noteLoading(atMs: number): void {

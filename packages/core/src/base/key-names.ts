@@ -30,6 +30,13 @@ export const NODE_LIST_PREFIX = "node-list:";
 /** The marker of the restart guard. */
 export const MARKER_PREFIX = "restart-guard:";
 
+/**
+ * The key of the return notice, which exists while holders put their keys back. It begins like a lock's key, so the same
+ * ACLs allow it. It ends like a line's, so that no version of `redlatch list` takes it for a lock.
+ */
+export const returnNoticeKey = (keyPrefix: string): string =>
+  `${keyPrefix}returning-holders:line%7Bnotice%7D`;
+
 /** The largest number of permits that a semaphore can have. */
 export const MOST_PERMITS = 1_000;
 

@@ -55,6 +55,8 @@ export interface ServerCheck {
   readonly wait?: { waitedMs(): number } | undefined;
   /** Whether the call would wait for a server that has just started. Otherwise such a server counts as failing. */
   readonly waitsForStart?: boolean | undefined;
+  /** If present, it also abstains while holders with this `keyPrefix` are putting their keys back. */
+  readonly keyPrefix?: string | undefined;
   /** If present, the command only reads. The adapter then passes the error of a node that abstains to this function. */
   readonly report?: (abstention: Error) => void;
   /** If present, the command asks about the keys of a lost lease, and its reply waits for a reading of the server. */
@@ -71,6 +73,16 @@ export interface LostKeysCheck {
 
 /** Called when a node has found another run of a server. In a Cluster, that concerns only some keys. */
 export type ReplacementListener = (isOnServer: (key: string) => boolean) => void;
+
+/** What an adapter needs to know about the holders of one Redlock, to keep their return notice on a new server. */
+export interface ReturningHolders {
+  /** The key of the notice, with the client's prefix. */
+  readonly noticeKey: string;
+  /** The number of leases and lost leases. */
+  count(): number;
+  /** Whether some of their keys have yet to come back since the adapter last called its listener. */
+  areKeysMissing(): boolean;
+}
 
 /** Tells a driver when to bring its client's reads up to date, so that a new holder sees the previous one's writes. */
 export interface Acquisition {
@@ -179,12 +191,16 @@ export interface RedisNode {
   /**
    * Of adapters that check their server: adds a listener, and returns a function that removes it. While there is one,
    * the adapter replaces a lost connection without waiting for a command. In a Cluster, it looks for the masters of
-   * the keys that `listKeys` returns.
+   * the keys that `listKeys` returns. Elsewhere it leaves a return notice for `returning` on a new server.
    *
    * @internal
    */
   readonly watchServer?:
-    | ((listener: ReplacementListener, listKeys: () => readonly string[]) => () => void)
+    | ((
+        listener: ReplacementListener,
+        listKeys: () => readonly string[],
+        returning?: ReturningHolders,
+      ) => () => void)
     | undefined;
 }
 

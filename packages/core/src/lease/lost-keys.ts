@@ -112,6 +112,11 @@ export class LostKeys {
     return !this.#isOver && keyStates.isMajority((index) => keyStates.hasPromised(index));
   }
 
+  /** Whether a node has refused the keys because it has another token. */
+  isBlockedOn(index: number): boolean {
+    return this.#firstPlace?.isTaken(index) === true;
+  }
+
   /** Asks the nodes for the keys, and their adapters whether the servers were replaced. */
   examine(): void {
     this.#retries = 0;

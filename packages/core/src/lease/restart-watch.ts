@@ -10,6 +10,7 @@ import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { ExtendedLease } from "./extended-lease.ts";
 import type { Extender } from "./extender.ts";
 import { LostKeys, type LostLease } from "./lost-keys.ts";
+import { ReturningKeys } from "./returning-keys.ts";
 
 /** How soon a lease asks again if the new server has not answered. */
 const ASK_AGAIN_MS = 500;
@@ -34,6 +35,8 @@ export class RestartWatch {
   /** Runs its callbacks in batches, so that the commands of many leases do not block the process. */
   readonly #timer: SharedTimer;
   readonly #listeners: readonly ReplacementListener[];
+  /** By node. Empty with the restart guard, whose clients look for no return notice. */
+  readonly #returning: readonly ReturningKeys[];
   readonly #lostKeys = new Set<LostKeys>();
   /** The number of leases and lost keys. */
   #holders = 0;
@@ -55,16 +58,33 @@ export class RestartWatch {
     timer: SharedTimer,
   ): RestartWatch | undefined {
     const isNeeded = reactsToRestarts(settings) && nodeGroup.nodes.some((node) => node.watchServer);
-    return isNeeded ? new RestartWatch(nodeGroup, leases, timer) : undefined;
+    return isNeeded ? new RestartWatch(nodeGroup, settings, leases, timer) : undefined;
   }
 
-  constructor(nodeGroup: NodeGroup, leases: LinkedList<WatchedLease>, timer: SharedTimer) {
-    const { nodes } = nodeGroup;
+  constructor(
+    nodeGroup: NodeGroup,
+    settings: Settings,
+    leases: LinkedList<WatchedLease>,
+    timer: SharedTimer,
+  ) {
+    const { nodes, clock } = nodeGroup;
     this.#nodes = nodes;
     this.#lines = new Lines(nodeGroup);
     this.#leases = leases;
     this.#timer = timer;
-    this.#listeners = nodes.map((_, index) => (isOnServer) => this.#tellHolders(index, isOnServer));
+    this.#listeners = nodes.map((_, index) => (isOnServer) => {
+      this.#returning[index]?.noteReplacement(clock.monotonicMs());
+      this.#tellHolders(index, isOnServer);
+    });
+    const holders = {
+      count: () => this.#holders,
+      listLeases: () => (this.#isClosed ? [] : leases.toArray()),
+      listLostKeys: () => this.lostKeys,
+    };
+    const pausingNodes = settings.maxPauseMs > 0 ? nodes : [];
+    this.#returning = pausingNodes.map(
+      (node, index) => new ReturningKeys(node, index, settings, holders),
+    );
   }
 
   get lostKeys(): readonly LostKeys[] {
@@ -82,7 +102,11 @@ export class RestartWatch {
     this.#holders++;
     if (this.#holders > 1 || this.#isClosed) return;
     this.#endListening = this.#nodes.map((node, index) =>
-      node.watchServer?.(this.#listeners[index] as ReplacementListener, this.#listKeys),
+      node.watchServer?.(
+        this.#listeners[index] as ReplacementListener,
+        this.#listKeys,
+        this.#returning[index],
+      ),
     );
   }
 

@@ -30,6 +30,10 @@ export class FirstPlace {
     this.#waiter = id.padStart(TICKET_WIDTH + PROCESS_ID_WIDTH, "0");
   }
 
+  isTaken(index: number): boolean {
+    return this.#indexes.has(index);
+  }
+
   /** Takes the place on one node, or renews it. */
   take(index: number): void {
     this.#indexes.add(index);

@@ -38,7 +38,8 @@ export function behindTwemproxy(node: RedisNode): RedisNode {
     timeoutMs,
     client,
     keyPrefix,
-    watchServer,
+    // A return notice would reach only one of the servers.
+    watchServer: watchServer && ((listener, listKeys) => watchServer(listener, listKeys)),
     get atMostOnce() {
       return node.atMostOnce ?? node.ordered;
     },

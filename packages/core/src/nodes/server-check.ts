@@ -42,6 +42,7 @@ class NewLockCheck implements ServerCheck {
   readonly refusedRisk: number | undefined;
   readonly wait: ServerCheck["wait"];
   readonly waitsForStart: boolean | undefined;
+  readonly keyPrefix: string;
 
   constructor(settings: Settings, purpose: Purpose, { wait, waitsForStart }: CheckedCall) {
     const risk = purpose === "result" ? RESULTS_AT_RISK : LOCKS_AT_RISK;
@@ -49,6 +50,7 @@ class NewLockCheck implements ServerCheck {
     this.refusedRisk = settings.allowEviction ? undefined : risk;
     this.wait = wait;
     this.waitsForStart = waitsForStart;
+    this.keyPrefix = settings.keyPrefix;
   }
 }
 

@@ -6,6 +6,7 @@
 --   expects    the node abstains unless this list has its `run_id` or `second_repl_offset`, in the form of INFO
 --   risk       the node abstains if at least this much is at risk of eviction (eviction.lua)
 --   age        the node abstains until its server has surely accepted keys for this many milliseconds
+--   notice     the node abstains while this key exists. It is not declared (return-notice.lua)
 --- @include eviction
 
 -- After it has loaded its data, a master of a Cluster answers CLUSTERDOWN for this long.
@@ -38,5 +39,8 @@ local function checkServer(options)
   end
   if abstains then return redis.error_reply('ABSTAINS from new locks') end
   local missingMs = options.age and readMissingAgeMs(tonumber(options.age)) or 0
-  return missingMs > 0 and redis.error_reply(string.format('ABSTAINS for %.0f ms after its start', missingMs))
+  if missingMs > 0 then return redis.error_reply(string.format('ABSTAINS for %.0f ms after its start', missingMs)) end
+  -- An error is a table, which is no number.
+  local noticeMs = options.notice and tonumber(redis.pcall('PTTL', options.notice)) or 0
+  return noticeMs > 0 and redis.error_reply('ABSTAINS until holders have returned')
 end

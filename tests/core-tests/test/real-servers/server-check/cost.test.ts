@@ -10,6 +10,7 @@ import {
   connect,
   connectClient,
   fillMemory,
+  LONGEST_PAUSE_MS,
   readAnswer,
   startServer,
   stopAfter,
@@ -50,11 +51,13 @@ it.for(kinds)(
 );
 
 describe.concurrent("readings", () => {
-  it("later locks run the same commands as without the checks", async (context) => {
+  it("on an older server, later locks run the same commands as without the checks", async (context) => {
     const record = async (options: object) => {
       const server = await startServer(context);
       const redlock = connect(context, server, options);
       await keepLocking(redlock);
+      // Until then, scripts look for the notice of returning holders.
+      await sleep(LONGEST_PAUSE_MS);
       const monitor = await startMonitor(context, server);
       await keepLocking(redlock);
       return listNames(await monitor.take());
