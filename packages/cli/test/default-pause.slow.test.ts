@@ -82,3 +82,17 @@ it.concurrent("with REDLATCH_RESTART_GUARD=off, release works and doctor stores 
   test.expect(await call("doctor --only restart-guard")).toMatchObject({ code: 64 });
   test.expect(await server.command("KEYS", "*")).toEqual([]);
 });
+
+it.concurrent("run waits for returning holders without --wait, and list does not show their notice", async (test) => {
+  const server = await start(test);
+  const notice = "lock:returning-holders:line%7Bnotice%7D";
+  await server.command("SET", notice, "[holder]", "EX", "600");
+  const list = await callRedlatch("list", { REDLATCH_NODES: server.url }).ended;
+  test.expect(list).toEqual({ code: 0, text: test.expect.not.stringContaining("returning") });
+  const running = runRedlatch(server.url, "run", "job", "--", "echo", "ran");
+  const readRefusals = async () =>
+    Number(/ABSTAINS:count=(\d+)/.exec(`${await server.command("INFO", "errorstats")}`)?.[1]);
+  await test.expect.poll(readRefusals, PATIENTLY).toBeGreaterThan(3);
+  await server.command("DEL", notice);
+  test.expect(await running).toMatchObject({ code: 0, stdout: "ran\n" });
+});

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { isRedlockError, type NodeInspection, type Redlock } from "@redlatch/core";
+import { awaitsHolders, MAX_PAUSE_MS } from "@redlatch/core/internal";
 import { formatDuration } from "../arguments/duration.ts";
 import { say } from "../terminal/say.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -20,7 +21,7 @@ export async function retryAfterQuarantine<Value>(
   tryLock: () => Promise<Value>,
 ): Promise<Value> {
   try {
-    return await tryLock();
+    return await tryAfterHolders(terminal, tryLock);
   } catch (error) {
     if (!namesQuarantine(error)) throw error;
     // The error lacks the votes of the slower servers.
@@ -31,9 +32,30 @@ export async function retryAfterQuarantine<Value>(
     say(terminal, `${reason}: trying "${resource}" again in ${formatDuration(leftMs)}`);
     await sleep(leftMs + MARGIN_MS, undefined, { signal: terminal.interrupted }).catch(() => {});
     terminal.interrupted.throwIfAborted();
-    return tryLock();
+    return tryAfterHolders(terminal, tryLock);
   }
 }
+
+/** Repeats `tryLock` while holders put their keys back. That takes seconds at most, and `inspect` does not show it. */
+async function tryAfterHolders<Value>(
+  terminal: Terminal,
+  tryLock: () => Promise<Value>,
+): Promise<Value> {
+  const untilMs = performance.now() + MAX_PAUSE_MS;
+  while (true) {
+    try {
+      return await tryLock();
+    } catch (error) {
+      if (!namesReturningHolders(error) || performance.now() > untilMs) throw error;
+    }
+    await sleep(MARGIN_MS, undefined, { signal: terminal.interrupted }).catch(() => {});
+    terminal.interrupted.throwIfAborted();
+  }
+}
+
+const namesReturningHolders = (error: unknown): boolean =>
+  isRedlockError(error, "QUORUM_UNREACHABLE") &&
+  error.votes.some((vote) => vote.outcome === "failed" && awaitsHolders(vote.cause));
 
 const namesQuarantine = (error: unknown): boolean =>
   isRedlockError(error, "QUORUM_UNREACHABLE") &&
