@@ -28,6 +28,11 @@ export interface Exchange {
   readonly asksAge: boolean;
   /** For how long the server has said that it is still too young, or 0. */
   missingAgeMs: number;
+  /** Whether its script has to look for a return notice, and has found one. */
+  readonly asksNotice: boolean;
+  hasMetNotice: boolean;
+  /** Whether this reading has left a return notice. */
+  hasLeftNotice: boolean;
 }
 
 /** What an adapter has answered to an acquisition. */
@@ -58,6 +63,9 @@ export interface Traits {
   /** Whether it connects before its first command, and again when the user's client does. */
   readonly connectsEarly: boolean;
   readonly isHolder: boolean;
+  /** How many locks it holds, and how long their keys take to come back once it has heard of a new server. */
+  readonly locks: number;
+  readonly returnMs: number;
   /** Whether commands can overtake each other, as in a pool. */
   readonly isPool: boolean;
   /** The time of one way through the network. */
@@ -79,8 +87,10 @@ export class History {
   readonly failures: { readonly atMs: number; readonly address: string | undefined }[] = [];
   readonly grants: Grant[] = [];
   readonly pauses: Pause[] = [];
+  /** The pauses whose reason was a return notice. They are not among the others. */
+  readonly noticePauses: Pause[] = [];
   /** When a holder was told that the server of a key was replaced. */
-  readonly notices: { readonly atMs: number; readonly shard: string }[] = [];
+  readonly news: { readonly atMs: number; readonly shard: string }[] = [];
 
   constructor(traits: Traits) {
     this.traits = traits;

@@ -1,8 +1,9 @@
 import type { Chance } from "@redlatch/testing/simulator";
 import type * as connection from "../../../../packages/connection/src/index.ts";
-import { errorFields } from "../../../../packages/core/src/base/error-kinds.ts";
+import { awaitsHolders, errorFields } from "../../../../packages/core/src/base/error-kinds.ts";
 import { createClient, KEYS } from "./driver.ts";
 import type { Exchange, Period, Traits } from "./history.ts";
+import { NOTICE_KEY } from "./return-notices.ts";
 import { findAddress, type Run } from "./runs.ts";
 import type { Network } from "./socket.ts";
 
@@ -11,7 +12,18 @@ export type Build = Pick<typeof connection, "KnownServers" | "Supervisor">;
 /** The core waits this long for a vote. */
 const TIMEOUT_MS = 1_000;
 
-export function drawTraits(chance: Chance, runs: readonly Run[], durationMs: number): Traits {
+type ReturnTraits = Pick<Traits, "locks" | "returnMs">;
+
+export const drawReturnTraits = (chance: Chance): ReturnTraits => ({
+  locks: chance.pick([1, 1, 100, 10_000]),
+  returnMs: chance.between(0, chance.pick([50, 50, 4_000, 15_000])),
+});
+
+export function drawTraits(
+  chance: Chance,
+  runs: readonly Run[],
+  durationMs: number,
+): Omit<Traits, keyof ReturnTraits> {
   const { reachableMs, readyMs } = chance.pick(runs);
   const aroundStartMs = Math.max(0, chance.between(reachableMs - 1_500, readyMs + 500));
   const drawCut = (): Period => {
@@ -71,9 +83,15 @@ export class Process {
     const { clock, history } = this.#network;
     const listener = (isOnServer: (key: string) => boolean): void => {
       for (const key of KEYS.filter(isOnServer))
-        history.notices.push({ atMs: clock.monotonicMs(), shard: this.#findShard(key) });
+        history.news.push({ atMs: clock.monotonicMs(), shard: this.#findShard(key) });
     };
-    this.#supervisor.watchServer?.(listener, () => KEYS);
+    const { locks, returnMs } = history.traits;
+    this.#supervisor.watchServer?.(listener, () => KEYS, {
+      noticeKey: NOTICE_KEY,
+      count: () => locks,
+      areKeysMissing: () =>
+        clock.monotonicMs() < (history.news.at(-1)?.atMs ?? -Infinity) + returnMs,
+    });
   }
 
   #askLater(): void {
@@ -95,7 +113,7 @@ export class Process {
     const options = {
       key,
       signal: timeout.signal,
-      serverCheck: { pauseMs, wait, waitsForStart: true },
+      serverCheck: { pauseMs, wait, waitsForStart: true, keyPrefix: "" },
     };
     let reply: unknown;
     do {
@@ -110,7 +128,8 @@ export class Process {
       history.failures.push({ atMs: answer.atMs, address: findAddress(runs, key, answer.atMs) });
     if (quarantinedMs !== undefined && !isYoung) {
       const untilMs = answer.atMs + quarantinedMs;
-      history.pauses.push({ ...answer, shard: this.#findShard(key), untilMs });
+      const pauses = awaitsHolders(reply) ? history.noticePauses : history.pauses;
+      pauses.push({ ...answer, shard: this.#findShard(key), untilMs });
     } else if (reply && !(reply instanceof Error)) {
       history.grants.push({ ...answer, exchange: reply as Exchange });
       // Most grants stand for denials, after which a call goes on waiting.

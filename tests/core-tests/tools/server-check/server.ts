@@ -1,7 +1,11 @@
 import type { Command } from "@redlatch/core";
+import {
+  NODES_READ_SERVER,
+  NODES_UPDATE_RETURN_NOTICE,
+} from "../../../../packages/core/src/lua/scripts.generated.ts";
 import { CLUSTER_START_MS, type Run } from "./runs.ts";
 
-export type CommandKind = "reading" | "acquisition" | "probe";
+export type CommandKind = "reading" | "acquisition" | "notice" | "probe";
 
 export const ERRORS = {
   LOADING: "LOADING Redis is loading the dataset in memory",
@@ -12,10 +16,10 @@ export const ERRORS = {
 
 export type Outcome = "ok" | keyof typeof ERRORS;
 
-export function classify([name, , , ...keys]: Command): CommandKind {
+export function classify([name, script]: Command): CommandKind {
   if (name === "EVALSHA") return "acquisition";
-  // The trial of a new connection is a script, too, but has a key of its own.
-  return name === "EVAL" && keys.every((key) => key.length === 1) ? "reading" : "probe";
+  if (script === NODES_UPDATE_RETURN_NOTICE.lua) return "notice";
+  return script === NODES_READ_SERVER.lua ? "reading" : "probe";
 }
 
 /** What a run does with a command. Every lock is free, so only the server check keeps it from being granted. */

@@ -3,11 +3,13 @@ import { Chance } from "@redlatch/testing/simulator";
 import * as connection from "../../../../packages/connection/src/index.ts";
 import { KEYS } from "./driver.ts";
 import { History } from "./history.ts";
-import { type Build, drawTraits, Process } from "./process.ts";
+import { type Build, drawReturnTraits, drawTraits, Process } from "./process.ts";
+import { ReturnNotices } from "./return-notices.ts";
+import { findLateNews } from "./rules/late-news.ts";
 import { findMissingPauses } from "./rules/missing-pause.ts";
 import { findNeedlessPauses } from "./rules/needless-pause.ts";
-import { findLateNotices } from "./rules/notices.ts";
 import type { Violation } from "./rules/promises.ts";
+import { findNeedlessNotices, findOvertakenHolders } from "./rules/returning-holders.ts";
 import { findEarlyGrants, findNeedlessDelays } from "./rules/young-server.ts";
 import { drawRuns, type Run } from "./runs.ts";
 
@@ -32,9 +34,13 @@ export async function simulateServerCheck({
   const runs = (isInCluster ? KEYS : [KEYS[0]]).flatMap((shard) =>
     drawRuns(chance, { shard, isInCluster, durationMs: DURATION_MS }),
   );
+  const notices = new ReturnNotices();
   const histories = Array.from({ length: PROCESSES }, (_, index) => {
-    const history = new History(drawTraits(chance, runs, DURATION_MS));
-    const network = { clock, chance: new Chance(seed, `process ${index}`), runs, history };
+    const history = new History({
+      ...drawTraits(chance, runs, DURATION_MS),
+      ...drawReturnTraits(new Chance(seed, `holder ${index}`)),
+    });
+    const network = { clock, chance: new Chance(seed, `process ${index}`), runs, notices, history };
     const process = new Process({ ...connection, ...build }, network);
     clock.after(history.traits.startMs, () => process.start());
     return history;
@@ -47,7 +53,9 @@ export async function simulateServerCheck({
       ...findEarlyGrants(history),
       ...findNeedlessDelays(history),
       ...findNeedlessPauses(history, runs),
-      ...findLateNotices(history, runs, DURATION_MS),
+      ...findOvertakenHolders(history, histories),
+      ...findNeedlessNotices(history, histories),
+      ...findLateNews(history, runs, DURATION_MS),
     ].map(({ invariant, message }) => ({ invariant, message: `process ${index}: ${message}` })),
   );
   const acquisitions = histories.reduce((sum, { grants }) => sum + grants.length, 0);

@@ -2,6 +2,7 @@ import type { Clock, Command } from "@redlatch/core";
 import type { Chance } from "@redlatch/testing/simulator";
 import { markConnectionLost } from "../../../../packages/core/src/base/error-kinds.ts";
 import type { Contact, Exchange, History } from "./history.ts";
+import type { ReturnNotices } from "./return-notices.ts";
 import type { Run } from "./runs.ts";
 import { classify, ERRORS, execute, findMissingAgeMs, readInfo } from "./server.ts";
 
@@ -10,6 +11,7 @@ export interface Network {
   readonly clock: Clock;
   readonly chance: Chance;
   readonly runs: readonly Run[];
+  readonly notices: ReturnNotices;
   readonly history: History;
 }
 
@@ -63,7 +65,7 @@ export class Socket {
   }
 
   #exchange(command: Command, onReply: (reply: unknown) => void): void {
-    const { clock, history } = this.#network;
+    const { clock, notices, history } = this.#network;
     const { run } = this.contact;
     const exchange: Exchange = {
       contact: this.contact,
@@ -75,8 +77,12 @@ export class Socket {
       outcome: undefined,
       asksAge: command.includes("age"),
       missingAgeMs: 0,
+      asksNotice: command.includes("notice"),
+      hasMetNotice: false,
+      hasLeftNotice: false,
     };
-    history.exchanges.push(exchange);
+    // An adapter learns nothing from the updates of a notice.
+    if (exchange.kind !== "notice") history.exchanges.push(exchange);
     this.#deliver("command", exchange, () => {
       const executedMs = clock.monotonicMs();
       if (executedMs >= run.endMs && run.end !== "demoted") return;
@@ -84,11 +90,19 @@ export class Socket {
       exchange.executedMs = executedMs;
       const missingAgeMs = outcome === "ok" ? findMissingAgeMs(run, command, executedMs) : 0;
       exchange.missingAgeMs = missingAgeMs;
-      exchange.outcome = missingAgeMs > 0 ? "ABSTAINS" : outcome;
+      if (outcome === "ok" && missingAgeMs === 0) {
+        const { kind } = exchange;
+        if (kind === "notice") notices.update(run, command.slice(4), executedMs);
+        exchange.hasLeftNotice = kind === "reading" && notices.leave(run, command, executedMs);
+        exchange.hasMetNotice = kind === "acquisition" && notices.isMetBy(run, command, executedMs);
+      }
+      exchange.outcome = missingAgeMs > 0 || exchange.hasMetNotice ? "ABSTAINS" : outcome;
       this.#deliver("reply", exchange, () => {
         exchange.answeredMs = clock.monotonicMs();
         if (missingAgeMs > 0)
           return onReply(new Error(`ABSTAINS for ${missingAgeMs} ms after its start`));
+        if (exchange.hasMetNotice)
+          return onReply(new Error("ABSTAINS until holders have returned"));
         if (outcome !== "ok") return onReply(new Error(ERRORS[outcome]));
         if (exchange.kind !== "reading") return onReply(exchange);
         history.firstReading ??= exchange;

@@ -188,7 +188,7 @@ const RULES: readonly Mutation[] = [
   {
     // A holder's next extension may come after the pause of others.
     name: "the holders' own reconnection",
-    violates: ["notice"],
+    violates: ["news"],
     where: "Reconnector.#tryServer",
     anchor: "$connection.reconnect();",
     replacement: "",
@@ -236,7 +236,7 @@ const RULES: readonly Mutation[] = [
   {
     // A Cluster stays open if it loses a master.
     name: "the search for the lost master of a Cluster",
-    violates: ["notice"],
+    violates: ["news"],
     where: "Supervisor.constructor",
     anchor: "onServerLost: () => this.#reconnector?.start(),",
     replacement: "",
@@ -244,7 +244,7 @@ const RULES: readonly Mutation[] = [
   {
     // A shard that stays down must not keep the holders of another one from their master.
     name: "a probe for each lost master",
-    violates: ["notice"],
+    violates: ["news"],
     where: "MasterSearch.tryMasters",
     anchor: "this.cluster.findAddress?.($key)",
     replacement: "undefined",
@@ -296,6 +296,94 @@ const RULES: readonly Mutation[] = [
     where: "CheckedServer.#mayBeYoung",
     anchor: "$nowMs < this.#history.youngUntilMs",
     replacement: "true",
+  },
+  {
+    // A holder of many locks may need seconds until it handles the reply.
+    name: "the notice that a reading leaves",
+    violates: ["keys first"],
+    where: "CheckedServer.#readAndLeaveNotices",
+    anchor: "this.#readUnlessRefused($key, $args)",
+    replacement: "this.#readUnlessRefused($key)",
+  },
+  {
+    // A notice is short, in case its holder dies.
+    name: "the renewal of a notice",
+    violates: ["keys first"],
+    where: "ReturnNotice.#update",
+    anchor: "this.#send(this.#route, $leftMs);",
+    replacement: "",
+  },
+  {
+    // The notice of many locks would outlive their return by seconds.
+    name: "the removal of a notice",
+    violates: ["surplus notice"],
+    where: "ReturnNotice.#update",
+    anchor: "this.#send(this.#route, 0);",
+    replacement: "",
+  },
+  {
+    // Keys that never come back must not stop all locks.
+    name: "the limit of a notice",
+    violates: ["surplus notice"],
+    where: "ReturnNotice.keep",
+    anchor: "+ MAX_PAUSE_MS",
+    replacement: "+ Infinity",
+  },
+  {
+    // A new process sends its first lock beside its first reading.
+    name: "the look for a notice on a server that was never read",
+    violates: ["keys first"],
+    where: "CheckedServer.#mayHaveNotice",
+    anchor: ": !this.isRead",
+    replacement: ": false",
+  },
+  {
+    // Holders can need much longer than a server is young.
+    name: "the look for a notice after a server has come of age",
+    violates: ["keys first"],
+    where: "ServerHistory.noticesUntilMs",
+    anchor: "+ MAX_PAUSE_MS",
+    replacement: "",
+  },
+  {
+    // A promoted replica is old, and the pause of a short TTL ends early.
+    name: "the look for a notice after a failover",
+    violates: ["keys first"],
+    where: "ServerHistory.noticesUntilMs",
+    anchor: "this.#replacedMs,",
+    replacement: "",
+  },
+  {
+    // Only the notice itself tells a new process of a failover.
+    name: "the look for a notice that was met before",
+    violates: ["keys first"],
+    where: "ServerHistory.noticesUntilMs",
+    anchor: ", this.#noticePollMs",
+    replacement: "",
+  },
+  {
+    // The option keeps a script from its shortest path.
+    name: "the end of the look for a notice",
+    violates: ["surplus notice"],
+    where: "CheckedServer.#mayHaveNotice",
+    anchor: "$nowMs < this.#history.noticesUntilMs",
+    replacement: "true",
+  },
+  {
+    // The key of a notice belongs to only one master.
+    name: "the absence of notices in a Cluster",
+    violates: ["surplus notice"],
+    where: "ServerHistory.allowsNotices",
+    anchor: "this.address === undefined &&",
+    replacement: "",
+  },
+  {
+    // Holders can remove their notice at any time.
+    name: "the short sleep behind a notice",
+    violates: ["surplus notice"],
+    where: "ServerHistory.planNoticePoll",
+    anchor: "Math.max(POLL_MS,",
+    replacement: "Math.max(MAX_PAUSE_MS,",
   },
 ];
 

@@ -16,6 +16,9 @@ export const UPTIME_ERROR_MS = 2_000;
 /** How often a holder tries a node that is disconnected, and one whose server is not ready. */
 export const RECONNECT_MS = 100;
 export const POLL_MS = 250;
+/** How long a holder keeps its return notice at most, and how often it looks whether its keys are back. */
+export const LONGEST_NOTICE_MS = 10_000;
+export const NOTICE_UPDATE_MS = 100;
 
 /** For rounding, and for the answers of a Cluster, of which only a sample counts. */
 export const TOLERANCE_MS = 15;
@@ -27,7 +30,9 @@ export interface Violation {
     | "least age"
     | "needless pause"
     | "needless delay"
-    | "notice";
+    | "keys first"
+    | "surplus notice"
+    | "news";
   readonly message: string;
 }
 

@@ -6,11 +6,7 @@ import { formatMs, POLL_MS, RECONNECT_MS, TOLERANCE_MS, type Violation } from ".
 const ROUND_TRIPS = 5;
 
 /** Finds the restarts and failovers of which a holder has heard too late, although its connection was closed. */
-export function findLateNotices(
-  history: History,
-  runs: readonly Run[],
-  endMs: number,
-): Violation[] {
+export function findLateNews(history: History, runs: readonly Run[], endMs: number): Violation[] {
   const { isHolder, hasLateReadings, cuts, latencyMs } = history.traits;
   if (!isHolder || hasLateReadings) return [];
   return runs.flatMap((run) => {
@@ -22,11 +18,11 @@ export function findLateNotices(
     const intervalMs = needsOnlyConnection ? RECONNECT_MS : POLL_MS;
     const dueMs = run.readyMs + intervalMs + 2 * latencyMs * ROUND_TRIPS + TOLERANCE_MS;
     const isCut = cuts.some(({ fromMs, toMs }) => fromMs < dueMs && toMs > previous.endMs);
-    const isTold = history.notices.some(
+    const isTold = history.news.some(
       ({ atMs, shard }) => shard === run.shard && atMs >= run.reachableMs && atMs <= dueMs,
     );
     if (isTold || isCut || dueMs > Math.min(run.endMs, endMs)) return [];
     const message = `a holder had not heard of ${run.id} at ${formatMs(dueMs)}`;
-    return { invariant: "notice", message };
+    return { invariant: "news", message };
   });
 }
