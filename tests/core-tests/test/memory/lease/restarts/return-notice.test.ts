@@ -125,6 +125,22 @@ it("a holder removes its notice from a server that has kept its keys", async () 
   expect([lease.isHeld(), server.hasNotice]).toEqual([true, false]);
 });
 
+it.each(["none", "all"] as const)(
+  "with persistence %s, a holder whose leases share a heartbeat keeps its notice just until all keys are back",
+  async (persistence) => {
+    const { redlock } = Object.assign(server.start(), { repairMs: 300 });
+    const names = Array.from({ length: 700 }, (_, index) => `${index}`);
+    const leases = await run(
+      Promise.all(names.map((name) => redlock.acquire(name, { autoExtend: true }))),
+    );
+    await clock.advance(25_000);
+    await server.restart({ persistence });
+    expect(await measureMs(server.start().redlock.acquire("free"))).toBeLessThan(1_000);
+    const values = server.memory.execute(["MGET", ...names.map((name) => `lock:${name}`)]);
+    expect(values).toEqual(leases.map(({ token }) => token));
+  },
+);
+
 it("a restarted minority has a notice until it is repaired", async () => {
   const others = ["b", "c"].map((name) => new SupervisedServer(clock, { name }).connect().node);
   const link = Object.assign(server.connect(), { repairMs: 400 });
