@@ -9,6 +9,7 @@ import { type Instant, readClocks } from "../runtime/clock.ts";
 import type { ExtendedLease } from "./extended-lease.ts";
 import { Extender } from "./extender.ts";
 import { type Loss, LossNotice } from "./loss-notice.ts";
+import type { ConfirmingHeartbeat } from "./restart-watch.ts";
 
 /** Within this many turns of the event loop, answers that have arrived are read. */
 const READING_TURNS = 3;
@@ -37,6 +38,8 @@ export abstract class BaseLease implements ExtendedLease {
   readonly lock: HeldLock;
   readonly extender: Extender;
   readonly notice: LossNotice;
+  /** The heartbeat that extends the lease now. It sets this itself. */
+  heartbeat: ConfirmingHeartbeat | undefined;
   protected state: "held" | LeaseEnd = "held";
   /** Whether the keys stay on the nodes when the deadline passes. */
   protected keepsKeysAtDeadline: boolean;

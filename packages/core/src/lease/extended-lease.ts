@@ -3,7 +3,6 @@ import type { Settings } from "../base/settings.ts";
 import type { Vote, VotesByNode } from "../base/vote.ts";
 import type { NodeGroup } from "../nodes/node-group.ts";
 import type { QueuedLease } from "../queue/held-lock.ts";
-import type { Round } from "../quorum/round.ts";
 import type { Instant } from "../runtime/clock.ts";
 import type { LossNotice } from "./loss-notice.ts";
 
@@ -18,6 +17,6 @@ export interface ExtendedLease extends QueuedLease {
   renew(deadline: Instant, votes: Readonly<VotesByNode>, now: Instant): void;
   lose(why: string, votes: readonly Vote[]): void;
   schedule(): void;
-  /** Called when an automatic extension has renewed the lease. Some nodes may still answer its round. */
-  afterAutomaticRenewal?(round: Round): void;
+  /** Called when an automatic extension has renewed the lease. */
+  afterAutomaticRenewal?(): void;
 }

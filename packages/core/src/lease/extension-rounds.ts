@@ -1,6 +1,6 @@
 import { QuorumUnreachableError, type RedlockError, withUsualCauses } from "../base/errors.ts";
 import { roundTimeoutMs } from "../base/settings.ts";
-import { isComplete, majorityAnswer } from "../base/tally.ts";
+import { isComplete, type MajorityAnswer, majorityAnswer } from "../base/tally.ts";
 import { deadlineAfter, driftMs, elapsedMs, remainingMs } from "../base/validity.ts";
 import type { Vote } from "../base/vote.ts";
 import { type Overtime, REPEATED } from "../quorum/overtime.ts";
@@ -57,6 +57,8 @@ export class ExtensionRounds {
    * confirmations also count, but beats do not.
    */
   #failure: { readonly error: RedlockError; readonly sinceMs: number } | undefined;
+  /** The last round, if that was a beat and has failed. An error for each of its leases would cost more than the beat. */
+  #failedBeat: Round | undefined;
   /** The shortest time that a renewal has taken, or the age of the keys when the lease began, in whole milliseconds. */
   #fastestMs: number;
 
@@ -80,7 +82,9 @@ export class ExtensionRounds {
 
   /** Why the last extension has failed, or has no answer yet. */
   get obstacle(): RedlockError | undefined {
-    return this.#failure?.error ?? this.#describeSilence();
+    if (!this.#failedBeat) return this.#failure?.error ?? this.#describeSilence();
+    const { votes, nodes } = this.#failedBeat;
+    return new QuorumUnreachableError(this.#lease.resources, votes, nodes);
   }
 
   /** One extension at a time. Without one in flight it starts at once, before the caller can block. */
@@ -117,7 +121,8 @@ export class ExtensionRounds {
     this.#undecided = round;
   }
 
-  endShared({ round, decided }: SharedRound): void {
+  endShared({ round, decided }: SharedRound, majority: MajorityAnswer): void {
+    this.#failedBeat = majority === "yes" ? undefined : round;
     this.#running--;
     if (this.#last === decided) this.#last = undefined;
     if (this.#undecided === round) this.#undecided = undefined;
@@ -185,6 +190,7 @@ export class ExtensionRounds {
       await claim.keyStates.untilKept(round);
     const { votes, nodes, votesByNode } = round;
     const sinceMs = this.#findSeriesStartMs(from.monotonicMs);
+    this.#failedBeat = undefined;
     this.#failure =
       majority === "unknown"
         ? { error: new QuorumUnreachableError(lease.resources, votes, nodes), sinceMs }

@@ -1,4 +1,7 @@
+import { isAtMostOnce } from "../base/redis-node.ts";
+import { laterBy } from "../base/validity.ts";
 import { isCluster, type NodeGroup } from "../nodes/node-group.ts";
+import { readClocks } from "../runtime/clock.ts";
 import { sharesTimer } from "../runtime/platform.ts";
 import type { SharedTimer } from "../runtime/shared-timer.ts";
 import type { WaitGroup } from "../runtime/wait-group.ts";
@@ -14,6 +17,8 @@ export class Heartbeats implements HeartbeatHost {
   readonly #open = new Map<number, Set<Heartbeat>>();
   /** By the monotonic clock. */
   #offUntilMs: number;
+  /** Stays true, because a node also lacks order while its adapter replaces a silent connection. */
+  #wereNodesOrdered = false;
 
   constructor(nodeGroup: NodeGroup, timer: SharedTimer, leaseCount: WaitGroup) {
     this.nodeGroup = nodeGroup;
@@ -24,9 +29,10 @@ export class Heartbeats implements HeartbeatHost {
 
   get isOn(): boolean {
     const { platform, background, clock, nodes } = this.nodeGroup;
+    this.#wereNodesOrdered ||= nodes.every(({ ordered }) => ordered);
     if (!sharesTimer(platform, this.#leaseCount.size)) return false;
     if (background.isClosed || clock.monotonicMs() < this.#offUntilMs) return false;
-    return nodes.every(({ ordered }) => ordered);
+    return this.#wereNodesOrdered && nodes.every(isAtMostOnce);
   }
 
   /** Whether a heartbeat can extend this kind of lease now. */
@@ -40,10 +46,10 @@ export class Heartbeats implements HeartbeatHost {
   add(lease: BaseLease): void {
     // The lease leaves its present heartbeat first, so that the search cannot choose one that is about to end.
     lease.replaceTimer(undefined);
-    const dueMs = this.nodeGroup.clock.monotonicMs() + lease.untilCheckMs();
+    const dueAt = laterBy(readClocks(this.nodeGroup.clock), lease.untilCheckMs());
     const open = this.#open.get(lease.extender.ttlMs);
-    const heartbeat = open?.values().find((other) => other.suits(lease, dueMs));
-    (heartbeat ?? new Heartbeat(this, lease, dueMs)).add(lease);
+    const heartbeat = open?.values().find((other) => other.suits(lease, dueAt));
+    (heartbeat ?? new Heartbeat(this, lease, dueAt)).add(lease);
   }
 
   /** Each lease extends itself again from its next beat on. */

@@ -13,15 +13,28 @@ import { LostKeys, type LostLease } from "./lost-keys.ts";
 import { ReturningKeys } from "./returning-keys.ts";
 
 /** How soon a lease asks again if the new server has not answered. */
-const ASK_AGAIN_MS = 500;
+export const ASK_AGAIN_MS = 500;
 /** How many times a lease that the other nodes have confirmed asks, only so that the new server gets its keys. */
-const REPAIR_TRIES = 4;
+export const REPAIR_TRIES = 4;
 /** How many lost keys may ask the nodes in each second of an outage. */
 const PROBES_PER_SECOND = 100;
 
 /** A lease that has not ended. */
 interface WatchedLease extends ExtendedLease {
   readonly extender: Extender;
+  readonly heartbeat: ConfirmingHeartbeat | undefined;
+}
+
+/** `Heartbeat` describes the member. */
+export interface ConfirmingHeartbeat {
+  confirm(lease: WatchedLease, restart: Restart): void;
+}
+
+/** The server of the node at `index` was replaced. */
+export interface Restart {
+  readonly index: number;
+  /** Confirms a lease with its own extensions. */
+  confirmAlone(lease: WatchedLease): void;
 }
 
 /**
@@ -157,9 +170,15 @@ export class RestartWatch {
   #tellHolders(index: number, isOnServer: (key: string) => boolean): void {
     for (const keys of this.#lostKeys)
       if (isOnServer(keys.claim.primitive.key)) this.#timer.after(0, () => keys.examine());
-    for (const lease of this.#leases.toArray())
-      if (isOnServer(lease.lock.claim.primitive.key))
-        this.#timer.after(0, () => this.#confirm(lease, index));
+    const restart: Restart = {
+      index,
+      confirmAlone: (lease) => this.#timer.after(0, () => this.#confirm(lease, index)),
+    };
+    for (const lease of this.#leases.toArray()) {
+      if (!isOnServer(lease.lock.claim.primitive.key)) continue;
+      if (lease.heartbeat) lease.heartbeat.confirm(lease, restart);
+      else restart.confirmAlone(lease);
+    }
   }
 
   async #confirm(lease: WatchedLease, index: number): Promise<void> {

@@ -18,6 +18,7 @@ import type { Contents, Primitive } from "./primitive.ts";
  * | repair            | what starts it                                           | what follows a denial            |
  * | ----------------- | -------------------------------------------------------- | -------------------------------- |
  * | repairFreeNodes   | a majority has renewed the lease, and a node has no keys | nothing until the next renewal   |
+ * | repairNode        | the same after a beat, on each node that has denied it   | nothing until the next renewal   |
  * | repairAbsentNodes | an extension needs nodes that have missed the keys       | more repairs, within one timeout |
  * | repairOtherChoice | a node has granted other permits than the lease, or none | one more repair, at once         |
  * | repairYoungNode   | a majority has granted, and a server has just started    | nothing until the next renewal   |
@@ -149,7 +150,12 @@ export function putBack(keys: RepairedKeys, index: number, leftMs: number, onVot
 }
 
 /** Sets the keys on one node for `leftMs`, as long as this process has the lease. */
-function repairNode(keys: RepairedKeys, index: number, leftMs: number, onVote?: OnVote): void {
+export function repairNode(
+  keys: RepairedKeys,
+  index: number,
+  leftMs: number,
+  onVote?: OnVote,
+): void {
   if (keys.phase === "held") sendRepair(keys, index, leftMs, onVote);
 }
 

@@ -121,7 +121,8 @@ export class Rounds {
       this.#expectDecision(process, attempt);
       this.#expectUndo(process, attempt);
       const { extension, token } = attempt;
-      const isGone = extension && extension.denied.size > this.#tooMany;
+      // After a beat, only its own extension ends the lease.
+      const isGone = extension && !extension.isBeat && extension.denied.size > this.#tooMany;
       if (isGone) this.#ownership.expectLost(process, token);
     }
     this.#touched.clear();

@@ -26,6 +26,9 @@ interface Extension {
   readonly endsMs: number;
   /** Whether it may only ask for the keys, because a server was replaced. */
   readonly mayConfirm: boolean;
+  readonly isBeat: boolean;
+  /** In a beat: nodes that have answered its MGET in time. The reply to the script counts only with that. */
+  readonly read: Set<SimulatedNode>;
   readonly asked: Set<SimulatedNode>;
   /** Nodes that have reported in time that the keys have no or another token. */
   readonly denied: Set<SimulatedNode>;
@@ -78,8 +81,6 @@ export interface Attempt {
   readonly unknownMs: Map<SimulatedNode, number>;
   /** Nodes that granted after the end, so that they have to be sent a release in the same turn. */
   readonly stragglers: Set<SimulatedNode>;
-  /** Nodes that were sent a beat for its lease, and have granted no extension since. */
-  readonly ungrantedBeats: Set<SimulatedNode>;
   /** Nodes that returned an error. */
   readonly errors: Set<SimulatedNode>;
   /** Nodes that abstained, because they may have forgotten locks. */
@@ -194,7 +195,6 @@ export class Attempts {
       promisedUntilMs: new Map(),
       unknownMs: new Map(),
       stragglers: new Set(),
-      ungrantedBeats: new Set(),
       errors: new Set(),
       abstaining: new Set(),
       isVoteHeldBack: false,

@@ -60,17 +60,23 @@ const countHeld = (leases: readonly Lease[]): number =>
 it.each([
   ["ioredis with a keyPrefix", (url: string) => connectIoredis(url, { keyPrefix: "app:" })],
   ["node-redis", connectNodeRedis],
-])("over %s, beats keep many locks on three servers with few commands", async (_, connect) => {
-  await using pool = await startServers(3);
-  const nodes = pool.servers.map(({ url }) => connect(url));
-  const { leases, errors, untilExtended } = await holdMany(nodes, { owner: "Zoë's job" });
-  const server = pool.servers[0]!;
-  await server.command("CONFIG", "RESETSTAT");
-  await untilExtended(2);
-  expect(await countCalls(server, "mget")).toBeGreaterThan(0);
-  expect(await countCalls(server, "evalsha")).toBeLessThan(LEASES / 10);
-  expect([countHeld(leases), errors]).toEqual([LEASES, []]);
-});
+])(
+  "over %s, beats keep many locks with few commands, also if one of three servers dies",
+  async (_, connect) => {
+    await using pool = await startServers(3);
+    const nodes = pool.servers.map(({ url }) => connect(url));
+    const { leases, errors, untilExtended } = await holdMany(nodes, { owner: "Zoë's job" });
+    const server = pool.servers[0]!;
+    await server.command("CONFIG", "RESETSTAT");
+    await untilExtended(1);
+    expect(errors).toEqual([]);
+    await pool.servers[2]!.kill();
+    await untilExtended(2);
+    expect(await countCalls(server, "mget")).toBeGreaterThan(0);
+    expect(await countCalls(server, "evalsha")).toBeLessThan(LEASES / 10);
+    expect(countHeld(leases)).toBe(LEASES);
+  },
+);
 
 it.each([
   ["app", ">secret", "app:secret@"],

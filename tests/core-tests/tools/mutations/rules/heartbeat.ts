@@ -1,13 +1,4 @@
-import type { Fault } from "@redlatch/testing/simulator";
 import type { Mutation } from "../mutation.ts";
-
-/** Four times, the first node hangs, and a moment later both clients stand still. */
-const pauseBesideHungNode = (pauseMs: number): readonly Fault[] =>
-  [700, 1_600, 2_500, 3_400].flatMap((atMs): Fault[] => [
-    { kind: "hang", atMs, node: 0, durationMs: pauseMs + 100 },
-    { kind: "pause", atMs: atMs + 45, client: 0, durationMs: pauseMs },
-    { kind: "pause", atMs: atMs + 45, client: 1, durationMs: pauseMs },
-  ]);
 
 const RULES: readonly Mutation[] = [
   {
@@ -24,57 +15,56 @@ const RULES: readonly Mutation[] = [
     name: "a majority for a beat",
     violates: ["renewal", "backing", "exclusion"],
     where: "runBeat",
-    anchor: '$majority === "yes"',
-    replacement: "round.tally.granted > 0",
+    anchor: 'else if ($majority === "yes")',
+    replacement: "else if (round.tally.granted > 0)",
   },
   {
     // A node's grant does not cover the leases that it has denied.
     name: "a beat that renews no denied lease",
     violates: ["renewal", "backing", "exclusion"],
     where: "runBeat",
-    anchor: "$denials.get($lease)",
-    replacement: "undefined",
+    anchor: "$denials.has($lease.lock.claim) ||",
+    replacement: "",
   },
   {
     // A lease that a node has denied needs a quorum of the other nodes.
     name: "a majority without the nodes that have denied a beat",
     violates: ["renewal", "backing", "exclusion"],
-    where: "renewDespiteDenials",
-    anchor: "$tally.granted - $deniers.size",
+    where: "hasMajority",
+    anchor: "$tally.granted - $denied",
     replacement: "$tally.granted",
   },
   {
-    // Only its own extension repairs or ends a lease that a node has denied.
+    // Only its own extension ends a lease that denials have cost its majority.
     name: "leaving the heartbeat after a denial",
     violates: ["renewal"],
-    where: "createBeatRound",
-    anchor: "$request.onDenial($lease);",
-    replacement: "",
+    where: "renewAfterFurtherVotes",
+    anchor: "$request.onDenial($lease)",
+    replacement: "undefined",
   },
   {
-    // After an error or a timeout, each lease extends itself.
-    name: "leaving the heartbeat after a failure",
+    // A minority that lacks a key gets it again.
+    name: "repairs after a beat",
     violates: ["renewal"],
-    where: "createSharedExtension",
-    anchor: "$listener.onFailure($vote);",
-    replacement: "",
+    where: "repairMinority",
+    anchor: "$lease.remainingMs()",
+    replacement: "0",
   },
   {
-    // A lease returns to a heartbeat only if every node has granted its own extension.
-    name: "all grants before a lease returns to a heartbeat",
-    violates: ["renewal"],
-    where: "LeaseState.afterAutomaticRenewal",
-    anchor: "$round.tally.granted === $round.nodes",
-    replacement: "true",
-  },
-  {
-    // Nothing wakes a lease in a heartbeat at its deadline.
-    name: "a lease that outlasts the next beat",
-    conditions: { nodes: 1, faults: pauseBesideHungNode(450) },
-    violates: ["deadline"],
-    where: "Heartbeat.#onDue",
-    anchor: "remainingMs($lease.deadline, $now) <= $untilNextMs",
+    // A repair must not hide that a majority has lost the key.
+    name: "a majority before the repairs of a beat",
+    violates: ["renewal", "backing", "exclusion"],
+    where: "repairMinority",
+    anchor: "!(await hasMajority($claim, $round, $denials))",
     replacement: "false",
+  },
+  {
+    // A heartbeat wakes at the deadlines of its leases.
+    name: "a deadline before the next beat",
+    violates: ["deadline"],
+    where: "Heartbeat.#schedule",
+    anchor: "remainingMs($deadline, $now)",
+    replacement: "Infinity",
   },
   {
     // A lease leaves before maxHoldMs, so that its own timer ends automatic extension.
@@ -89,7 +79,7 @@ const RULES: readonly Mutation[] = [
     name: "a first beat that comes in time",
     violates: ["deadline", "terms"],
     where: "Heartbeat.suits",
-    anchor: "this.#dueMs <= $dueMs + ROUNDING_MS",
+    anchor: "this.#dueAt.monotonicMs <= $dueAt.monotonicMs + ROUNDING_MS",
     replacement: "true",
   },
   {
@@ -122,15 +112,6 @@ const RULES: readonly Mutation[] = [
     violates: ["terms"],
     where: "Extender.isIdle",
     anchor: "this.isAutomatic &&",
-    replacement: "",
-  },
-  {
-    // A lease leaves while a node has not answered a command that sets or extends its keys.
-    name: "steady keys for a beat",
-    conditions: { nodes: 3, faults: pauseBesideHungNode(180) },
-    violates: ["renewal"],
-    where: "canInclude",
-    anchor: "&& $lock.claim.keyStates.isSteady",
     replacement: "",
   },
   {

@@ -1,3 +1,4 @@
+import { getRedlockState } from "@redlatch/core/internal";
 import { expect, it } from "vitest";
 import { afterMicrotasks } from "../../microtasks.ts";
 import {
@@ -8,7 +9,6 @@ import {
   mute,
   notSent,
   only,
-  refused,
   unread,
 } from "../../recording-node.ts";
 import { heard } from "../../test-setup.ts";
@@ -17,6 +17,7 @@ import {
   block,
   createBeatingRedlock,
   createOrderedSetup,
+  down,
   expectBacked,
   forgetCommands,
   INTERVAL_MS,
@@ -31,6 +32,8 @@ const reject =
   (error: Error): Fault =>
   () =>
     Promise.reject(error);
+
+const cutOff = reject(Object.assign(new Error("socket closed"), { isConnectionLost: true }));
 
 it.each([
   ["deleted", ["DEL", "lock:1"]],
@@ -61,8 +64,6 @@ it.each([0, 2])("node %i of three gets a deleted key back at the next beat", asy
   await untilBeat(setup);
   await setup.clock.advance(100);
   expect(setup.values("lock:1")).toEqual(Array(3).fill(leases[1].token));
-  await setup.clock.advance(2 * INTERVAL_MS);
-  forgetCommands(setup);
   await setup.clock.advance(INTERVAL_MS);
   expect(setup.sent("extend")).toEqual([]);
   setup.node(2).fault = undefined;
@@ -70,14 +71,44 @@ it.each([0, 2])("node %i of three gets a deleted key back at the next beat", asy
 });
 
 it.each([
-  ["fails", refused],
   ["is not sent", reject(notSent("cannot connect: NOPERM"))],
   ["meets a loading server", reject(new Error("LOADING Redis is loading the dataset"))],
   ["lacks its replicas", reject(new Error("cannot wait: OOM command not allowed"))],
+])("a beat that %s is reported, and repeated after a tenth of the TTL", async (_, fault) => {
+  const { setup, redlock, leases } = await startBeating();
+  const failures = heard(redlock, "nodeFailed");
+  setup.node(0).fault = only("beat", first(1, fault));
+  await untilBeat(setup);
+  await setup.clock.advance(1_000);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([2, 0]);
+  expect(failures).toHaveLength(1);
+  expect(leases[0].remainingMs()).toBeGreaterThan(9_000);
+  await releaseAll(setup, leases);
+});
+
+it("a beat that loses its connection is sent again immediately", async () => {
+  const { setup, leases } = await startBeating();
+  setup.node(0).fault = first(2, cutOff);
+  await untilBeat(setup);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([2, 0]);
+  expect(leases[0].remainingMs()).toBe(9_898);
+  await releaseAll(setup, leases);
+});
+
+it("leases outlast a proxy that closes the connection at every beat", async () => {
+  const { setup, leases } = await startBeating();
+  setup.node(0).fault = only("beat", cutOff);
+  await setup.clock.advance(6 * INTERVAL_MS);
+  expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
+  await releaseAll(setup, leases);
+});
+
+it.each([
+  ["meets an unknown error", reject(new Error("WRONGTYPE Operation against a key"))],
+  ["times out behind a proxy", reject(new Error("ERR Connection timed out"))],
   ["gets a meaningless answer", () => null],
 ])("after a beat that %s, leases extend themselves at once and join again", async (_, fault) => {
-  const { setup, redlock, leases } = await startBeating();
-  heard(redlock, "nodeFailed");
+  const { setup, leases } = await startBeating();
   setup.node(0).fault = only("beat", first(1, fault));
   await untilBeat(setup);
   expectBacked(setup, leases);
@@ -90,15 +121,15 @@ it.each([
   await releaseAll(setup, leases);
 });
 
-it("a silent beat counts as an extension, so the next one comes a tenth of the TTL after its timeout", async () => {
+it("a silent beat is repeated a tenth of the TTL after its timeout", async () => {
   const { setup, redlock, leases } = await startBeating();
   heard(redlock, "nodeFailed");
   setup.node(0).fault = only("beat", first(1, lost));
   await untilBeat(setup);
   await setup.clock.advance(1_499);
-  expect(setup.sent("extend")).toEqual([]);
+  expect(setup.sent("beat")).toHaveLength(1);
   await setup.clock.advance(2);
-  expect(setup.sent("extend")).toHaveLength(3);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([2, 0]);
   await releaseAll(setup, leases);
 });
 
@@ -117,6 +148,95 @@ it("leases that one node of three has lost outlast a block that begins just afte
   expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
   for (const node of setup.nodes) node.fault = undefined;
   for (const { read } of sockets) read();
+  await releaseAll(setup, leases);
+  await setup.clock.advance(1_000);
+});
+
+it("leases outlast a block during their beat although one of the first two nodes may have got their keys late", async () => {
+  const setup = createOrderedSetup(3);
+  setup.node(0).fault = only("acquire", mute);
+  const redlock = createBeatingRedlock(setup);
+  heard(redlock, "nodeFailed");
+  const leases = await acquireMany(setup, redlock, 3);
+  await untilBeat(setup);
+  const sockets = [unread(), unread(), unread()];
+  for (const [index, { fault }] of sockets.entries()) setup.node(index).fault = fault;
+  await untilBeat(setup);
+  setup.clock.freeze(7_000);
+  for (const { read } of sockets) {
+    read();
+    await new Promise<void>((resolve) => afterMicrotasks(50, resolve));
+  }
+  expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
+  for (const node of setup.nodes) node.fault = undefined;
+  await releaseAll(setup, leases);
+  await setup.clock.advance(20_000);
+});
+
+it("leases whose beats fail are lost at their deadline, with the node's error as the cause", async () => {
+  const { setup, redlock, leases } = await startBeating();
+  heard(redlock, "nodeFailed");
+  const losses = heard(redlock, "lost");
+  setup.node(0).fault = down;
+  await setup.clock.advance(leases[0].remainingMs() - 1);
+  expect([losses, setup.sent("extend")]).toEqual([[], []]);
+  await setup.clock.advance(1);
+  const votes = [{ outcome: "failed", cause: { message: "connect ECONNREFUSED" } }];
+  expect(losses.map(({ error }) => error.cause)).toMatchObject(
+    Array(3).fill({ code: "QUORUM_UNREACHABLE", votes }),
+  );
+  setup.node(0).fault = undefined;
+  await setup.clock.advance(1_000);
+});
+
+it("a beat puts back no key that two nodes of three have lost", async () => {
+  const { setup, redlock, leases } = await startBeating(3);
+  const losses = heard(redlock, "lost");
+  for (const index of [0, 1]) setup.node(index).memory.execute(["DEL", "lock:1"]);
+  await untilBeat(setup);
+  await setup.clock.advance(0);
+  expect([losses.length, setup.sent("repair")]).toEqual([1, []]);
+  await releaseAll(setup, leases);
+});
+
+it.each([
+  ["was down", down],
+  ["has lost its connection", cutOff],
+])(
+  "a node that %s and now leads to another node's server gives beats no majority",
+  async (_, fault) => {
+    const { setup, redlock } = await startBeating(3);
+    heard(redlock, "error");
+    const extended = heard(redlock, "extended");
+    const failing = first(2, fault);
+    setup.node(1).fault = (sent) =>
+      failing(sent, () => setup.node(0).memory.send(sent.command, sent.options));
+    setup.node(2).fault = down;
+    await setup.clock.advance(10_000);
+    expect(extended).toEqual([]);
+    for (const node of setup.nodes) node.fault = undefined;
+    await setup.clock.advance(20_000);
+  },
+);
+
+it("a suspected node that a beat needs gets it without the leases that were released meanwhile", async () => {
+  const { setup, redlock, leases } = await startBeating(3);
+  heard(redlock, "nodeFailed");
+  setup.node(0).fault = mute;
+  await setup.clock.advance(4 * INTERVAL_MS);
+  await untilBeat(setup);
+  await setup.clock.advance(1_000);
+  const { health } = getRedlockState(redlock).engine.nodeGroup;
+  Object.assign(health[0]!, { takeRation: () => false });
+  setup.node(0).fault = undefined;
+  setup.node(1).fault = only("beat", mute);
+  forgetCommands(setup);
+  await untilBeat(setup);
+  await setup.release(leases[0]);
+  await setup.clock.advance(250);
+  const beats = setup.node(0).sent.filter(({ kind }) => kind === "beat");
+  expect(beats.map(readKeys)).toEqual([["lock:1", "lock:2"]]);
+  expect(leases[1].remainingMs()).toBeGreaterThan(9_000);
   await releaseAll(setup, leases);
   await setup.clock.advance(1_000);
 });
@@ -141,30 +261,18 @@ it("a silent node is reported at its timeout, and its leases are lost at their d
 
 it.each([
   ["hangs", mute],
-  ["fails", refused],
-])("a beat renews its leases at once although one node of three %s", async (_, fault) => {
+  ["is down", down],
+])("beats go on and renew their leases at once although one node of three %s", async (_, fault) => {
   const { setup, redlock, leases } = await startBeating(3);
   heard(redlock, "nodeFailed");
-  for (const node of setup.nodes) node.fault = only("extend", late(setup.clock, 100));
   setup.node(0).fault = fault;
   await untilBeat(setup);
   expect(leases.map((lease) => lease.remainingMs())).toEqual([9_898, 9_898, 9_898]);
   await setup.clock.advance(4 * INTERVAL_MS);
-  expect(setup.sent("beat")).toHaveLength(3);
+  expect(setup.node(1).sent.filter(({ kind }) => kind === "beat")).toHaveLength(5);
+  expect(setup.sent("extend")).toEqual([]);
   expectBacked(setup, leases);
   for (const node of setup.nodes) node.fault = undefined;
-  await releaseAll(setup, leases);
-});
-
-it("leases that a beat has renewed keep their interval when the third node times out", async () => {
-  const { setup, redlock, leases } = await startBeating(3);
-  heard(redlock, "nodeFailed");
-  setup.node(2).fault = only("beat", mute);
-  await untilBeat(setup);
-  await setup.clock.advance(INTERVAL_MS - 10);
-  expect(setup.sent("extend")).toEqual([]);
-  await setup.clock.advance(10);
-  expect(setup.sent("extend")).toHaveLength(9);
   await releaseAll(setup, leases);
 });
 
@@ -182,7 +290,7 @@ it("a beat that only one node of three answers renews no lease", async () => {
   const { setup, redlock, leases } = await startBeating(3);
   heard(redlock, "nodeFailed");
   const extended = heard(redlock, "extended");
-  for (const index of [0, 1]) setup.node(index).fault = refused;
+  for (const index of [0, 1]) setup.node(index).fault = down;
   await untilBeat(setup);
   expect(extended).toEqual([]);
   for (const node of setup.nodes) node.fault = undefined;

@@ -1,11 +1,12 @@
 import type { Lease, RedlockOptions } from "@redlatch/core";
 import { expect, it, vi } from "vitest";
-import { only, refused, slowReply } from "../../recording-node.ts";
+import { only, slowReply } from "../../recording-node.ts";
 import { heard } from "../../test-setup.ts";
 import {
   acquireMany,
   createBeatingRedlock,
   createOrderedSetup,
+  down,
   expectBacked,
   forgetCommands,
   INTERVAL_MS,
@@ -148,7 +149,7 @@ it("no beat includes a lease with fencing, with several resources, or without au
 });
 
 it.each([
-  ["is not ordered", { ordered: false }],
+  ["is not ordered", { ordered: false, atMostOnce: true }],
   ["is a Cluster", { colocate: (key: string) => key }],
 ])("there are no beats if a node %s", async (_, properties) => {
   const setup = createOrderedSetup(3);
@@ -170,15 +171,30 @@ it("there are no beats in a Worker", async ({ onTestFinished }) => {
   await releaseAll(setup, leases);
 });
 
-it("leases join only when every node has their keys", async () => {
+it("leases join while a node is down, and it gets their keys when it is back", async () => {
   const setup = createOrderedSetup(3);
-  setup.node(2).fault = refused;
+  setup.node(2).fault = down;
   const redlock = createBeatingRedlock(setup);
   heard(redlock, "nodeFailed");
   const leases = await acquireMany(setup, redlock, 3);
   await setup.clock.advance(3 * INTERVAL_MS);
-  expect(setup.sent("beat")).toEqual([]);
   expectBacked(setup, leases);
-  await releaseAll(setup, leases);
   setup.node(2).fault = undefined;
+  await setup.clock.advance(INTERVAL_MS);
+  expect(setup.values("lock:1")).toEqual(Array(3).fill(leases[1]!.token));
+  expect(setup.sent("extend")).toEqual([]);
+  await releaseAll(setup, leases);
+});
+
+it.each([
+  ["go on while an adapter replaces its connection", true, 0],
+  ["stop if an adapter falls back on a client that may send commands twice", false, 4],
+])("beats %s", async (_, atMostOnce, extensions) => {
+  const { setup, redlock, leases } = await startBeating();
+  Object.assign(setup.node(0), { ordered: false, atMostOnce });
+  await setup.clock.advance(1_000);
+  const late = await setup.run(redlock.acquire("late"));
+  await setup.clock.advance(INTERVAL_MS);
+  expect(setup.sent("extend")).toHaveLength(extensions);
+  await releaseAll(setup, [...leases, late]);
 });

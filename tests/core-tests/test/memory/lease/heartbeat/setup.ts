@@ -1,7 +1,7 @@
 import type { Lease, Redlock, RedlockOptions } from "@redlatch/core";
 import { getRedlockState } from "@redlatch/core/internal";
 import { expect } from "vitest";
-import type { Fault, Sent } from "../../recording-node.ts";
+import { type Fault, notSent, type Sent } from "../../recording-node.ts";
 import { createSetup, type TestSetup } from "../../test-setup.ts";
 
 /** With the default TTL, a beat comes after at most this long. */
@@ -53,6 +53,9 @@ export function forgetCommands(setup: TestSetup): void {
 
 /** The keys of a script. */
 export const readKeys = ({ command }: Sent): string[] => command.slice(3, 3 + Number(command[2]));
+
+/** A server that accepts no connection, as an adapter reports it. */
+export const down: Fault = () => Promise.reject(notSent());
 
 /** Limits a fault to the MGET of a beat. */
 export const onlyMget =
