@@ -65,6 +65,10 @@ export interface Sizes {
     /** How long the libraries get to report their losses. */
     readonly afterMs: number;
   };
+  readonly deadServer: Pick<
+    Sizes["scaleLeases"],
+    "locks" | "warmUpMs" | "watchMs" | "stepPeriods" | "sharesProcess"
+  >;
   readonly elections: {
     readonly shards: readonly number[];
     readonly holdMs: number;
@@ -91,6 +95,13 @@ export const full: Sizes = {
     sharesProcess: false,
   },
   stall: { locks: 1_000, spreadPeriods: 1, stallMs: 3_000, afterMs: 3_000 },
+  deadServer: {
+    locks: 10_000,
+    warmUpMs: 11_000,
+    watchMs: 15_000,
+    stepPeriods: 1,
+    sharesProcess: false,
+  },
   elections: { shards: [100, 1_000], holdMs: 15_000, settleMs: 3_000 },
 };
 
@@ -113,5 +124,6 @@ export const quick: Sizes = {
     sharesProcess: true,
   },
   stall: { locks: 10, spreadPeriods: 0.001, stallMs: 10, afterMs: 10 },
+  deadServer: { locks: 10, warmUpMs: 0, watchMs: 10, stepPeriods: 0.001, sharesProcess: true },
   elections: { shards: [3], holdMs: 50, settleMs: 50 },
 };

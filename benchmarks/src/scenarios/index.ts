@@ -1,6 +1,7 @@
 import type { Scenario } from "../scenario.ts";
 import { bundle } from "./bundle.ts";
 import { contention } from "./contention.ts";
+import { deadServer } from "./dead-server.ts";
 import { elections } from "./elections.ts";
 import { faults } from "./faults.ts";
 import { handOver } from "./hand-over.ts";
@@ -18,6 +19,7 @@ export const pageScenarios: readonly Scenario[] = [
   usage,
   scaleLeases,
   stall,
+  deadServer,
   bundle,
 ];
 
