@@ -86,7 +86,7 @@ export function drawPlan(seed: number, size: PlanSize): readonly Step[] {
   return steps.filter(({ endMs }) => endMs <= size.durationMs);
 }
 
-/** Leaves out the faults that begin in the first 6 of every 8 seconds, because beats need all servers to answer. */
+/** Leaves out the faults that begin in the first 6 of every 8 seconds, so that clients get their lost locks back. */
 export const addCalmPeriods = (plan: readonly Step[]): readonly Step[] =>
   plan.filter(({ startMs }) => startMs % 8_000 >= 6_000);
 
