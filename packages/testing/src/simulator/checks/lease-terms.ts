@@ -50,8 +50,15 @@ export class LeaseTerms {
    *
    * @param asked - Whether the holder has called `extend`.
    * @param mayPass - Whether later extensions may go on with an earlier TTL, as after `addMs`.
+   * @param delayMs - For how long a backlog may have delayed it.
    */
-  extends(attempt: Attempt, message: Message, asked: boolean, mayPass: boolean): void {
+  extends(
+    attempt: Attempt,
+    message: Message,
+    asked: boolean,
+    mayPass: boolean,
+    delayMs: number,
+  ): void {
     const ttlMs = commandTtlMs(message);
     const { lastingTtlsMs } = attempt;
     if (!asked && lastingTtlsMs.size > 0 && !lastingTtlsMs.has(ttlMs)) {
@@ -72,7 +79,7 @@ export class LeaseTerms {
     if (!terms.autoExtend)
       this.#violate(attempt, "is extended, although nobody has asked for that");
     // An extension that has begun may still repair keys and ask again.
-    if (heldMs > attempt.holdLimitMs + 2.6 * this.#settings.nodeTimeoutMs + 1) {
+    if (heldMs > attempt.holdLimitMs + 2.6 * this.#settings.nodeTimeoutMs + delayMs + 1) {
       this.#violate(
         attempt,
         `is extended after ${shown(heldMs)}, maxHoldMs allows ${shown(attempt.holdLimitMs)}`,

@@ -27,6 +27,8 @@ interface Extension {
   /** Whether it may only ask for the keys, because a server was replaced. */
   readonly mayConfirm: boolean;
   readonly isBeat: boolean;
+  /** For how long a backlog may have prolonged the failed round before this one. */
+  readonly delayMs: number;
   /** In a beat: nodes that have answered its MGET in time. The reply to the script counts only with that. */
   readonly read: Set<SimulatedNode>;
   readonly asked: Set<SimulatedNode>;
