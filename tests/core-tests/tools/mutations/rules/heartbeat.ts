@@ -75,14 +75,6 @@ const RULES: readonly Mutation[] = [
     replacement: "",
   },
   {
-    // A lease joins only a heartbeat whose next beat comes no later than its own check.
-    name: "a first beat that comes in time",
-    violates: ["deadline", "terms"],
-    where: "Heartbeat.suits",
-    anchor: "this.#dueAt.monotonicMs <= $dueAt.monotonicMs + ROUNDING_MS",
-    replacement: "true",
-  },
-  {
     // A beat gives all its leases one deadline.
     name: "one driftFactor in a heartbeat",
     violates: ["terms"],

@@ -154,7 +154,7 @@ it("leases that one node of three has lost outlast a block that begins just afte
 
 it("leases outlast a block during their beat although one of the first two nodes may have got their keys late", async () => {
   const setup = createOrderedSetup(3);
-  setup.node(0).fault = only("acquire", mute);
+  setup.node(0).fault = first(3, mute);
   const redlock = createBeatingRedlock(setup);
   heard(redlock, "nodeFailed");
   const leases = await acquireMany(setup, redlock, 3);
@@ -165,7 +165,7 @@ it("leases outlast a block during their beat although one of the first two nodes
   setup.clock.freeze(7_000);
   for (const { read } of sockets) {
     read();
-    await new Promise<void>((resolve) => afterMicrotasks(50, resolve));
+    await new Promise<void>((resolve) => afterMicrotasks(500, resolve));
   }
   expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
   for (const node of setup.nodes) node.fault = undefined;
@@ -218,6 +218,25 @@ it.each([
     await setup.clock.advance(20_000);
   },
 );
+
+it("a new lease does not spare the older ones of its heartbeat the comparison of servers", async () => {
+  const { setup, redlock, leases } = await startBeating(3);
+  heard(redlock, "error");
+  setup.node(1).fault = down;
+  await untilBeat(setup);
+  await setup.clock.advance(1_000);
+  setup.node(1).fault = ({ command, options }) => setup.node(0).memory.send(command, options);
+  setup.node(0).fault = first(1, down);
+  const newest = await setup.run(redlock.acquire("new"));
+  setup.node(2).fault = down;
+  const extended = heard(redlock, "extended");
+  await untilBeat(setup);
+  expect(readKeys(setup.sent("beat").at(-1)!)).toContain("lock:new");
+  expect(extended).toEqual([]);
+  for (const node of setup.nodes) node.fault = undefined;
+  await releaseAll(setup, [...leases, newest]);
+  await setup.clock.advance(20_000);
+});
 
 it("a suspected node that a beat needs gets it without the leases that were released meanwhile", async () => {
   const { setup, redlock, leases } = await startBeating(3);

@@ -75,11 +75,12 @@ it("a restarted node of three that stays away causes only four more beats", asyn
   await releaseAll(setup, leases);
 });
 
-it("two nodes that restart together take no lease out of its heartbeat", async () => {
+it("two nodes that restart during a beat take no lease out of its heartbeat", async () => {
   const { setup, leases } = await startWatching(3);
-  for (const node of setup.nodes) node.fault = only("beat", slowReply(setup.clock, 100));
+  for (const node of setup.nodes) node.fault = only("beat", slowReply(setup.clock, 200));
+  await untilBeat(setup);
   for (const index of [0, 1]) await setup.restart(index, { keepsData: true });
   await setup.clock.advance(1_000);
-  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([6, 0]);
+  expect([setup.sent("beat").length, setup.sent("extend").length]).toEqual([9, 0]);
   await releaseAll(setup, leases);
 });
