@@ -195,7 +195,7 @@ it("a beat puts back no key that two nodes of three have lost", async () => {
   for (const index of [0, 1]) setup.node(index).memory.execute(["DEL", "lock:1"]);
   await untilBeat(setup);
   await setup.clock.advance(0);
-  expect([losses.length, setup.sent("repair")]).toEqual([1, []]);
+  expect([losses.length, setup.sent("acquire")]).toEqual([1, []]);
   await releaseAll(setup, leases);
 });
 
