@@ -31,7 +31,8 @@ interface Extension {
   readonly delayMs: number;
   /** In a beat: nodes that have answered its MGET in time. The reply to the script counts only with that. */
   readonly read: Set<SimulatedNode>;
-  readonly asked: Set<SimulatedNode>;
+  /** The first command that each node was sent. */
+  readonly asked: Map<SimulatedNode, Message>;
   /** Nodes that have reported in time that the keys have no or another token. */
   readonly denied: Set<SimulatedNode>;
   /** Nodes among these whose keys are free. After a renewal they have to get the keys again. */
