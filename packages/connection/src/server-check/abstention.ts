@@ -22,7 +22,7 @@ export const hasMetNotice = (abstention: unknown): boolean =>
 
 /** The error of a server that has a return notice. It counts as a pause that lasts until the call asks again. */
 export function returningHoldersError(delayMs: number, noticedMs: number): Error {
-  const why = `it has restarted or failed over, and grants no new lock while returning holders put their keys back, which takes each at most ${MAX_PAUSE_MS} ms. Wait, or turn this pause off with restartGuard: false`;
+  const why = `it has restarted or failed over, and grants no new lock while returning holders put their keys back. Each holder has up to ${MAX_PAUSE_MS} ms for that. Wait, or turn this pause off with restartGuard: false`;
   return markPaused(markOwnError(new Error(why), "returning holders"), delayMs, noticedMs);
 }
 

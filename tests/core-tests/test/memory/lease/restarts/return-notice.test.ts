@@ -1,6 +1,7 @@
 import { behindTwemproxy, type RedlockOptions } from "@redlatch/core";
 import { type VirtualClock, virtualClock } from "@redlatch/testing";
-import { beforeEach, expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
+import { Warnings } from "../../../../../../packages/core/src/base/warnings.ts";
 import { heard } from "../../test-setup.ts";
 import { createRedlock, SupervisedServer } from "./supervised-server.ts";
 
@@ -50,6 +51,17 @@ it("a return notice counts as a pause: a try throws, a wait ends after waitMs, a
   expect(await measureMs(acquiring.catch(() => {}))).toBeLessThan(1_050);
   await expect(acquiring).rejects.toMatchObject(refusal);
   expect(failures).toHaveLength(1);
+});
+
+it("the warning about a return notice names the holders, and does not present the next poll as its end", async () => {
+  await hold("a", 4_000);
+  await server.restart();
+  const { votes } = await run(server.start().redlock.tryAcquire("b")).catch((error) => error);
+  using warn = vi.spyOn(console, "warn").mockReturnValue();
+  // A Redlock with a virtual clock prints no warnings.
+  new Warnings(true).printPause(votes[0], "nodeFailed");
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining("returning holders"));
+  expect(warn).not.toHaveBeenCalledWith(expect.stringContaining(`${votes[0].quarantinedMs} ms`));
 });
 
 it("a waiting call gets its lock soon after the last holder's keys are back", async () => {
