@@ -15,7 +15,7 @@ const BASE_TTL_MS = 1_000;
 /** The answers for many locks can keep a slow process from renewing its notice for seconds. */
 const TTL_PER_LOCK_MS = 10;
 
-/** The way that a reading has taken to its server. */
+/** The connection and key with which a reading reached its server. Updates use them to reach the same one. */
 interface Route {
   readonly master: Pick<KnownMaster, "send">;
   readonly key: string;
@@ -48,7 +48,7 @@ export class ReturnNotice {
     return [this.#holders.noticeKey, this.#id, `${Math.floor(ttlMs)}`];
   }
 
-  /** Begins to look after the notice that a reading has left, which was sent at `sentMs`. */
+  /** Starts to renew the notice that a reading left. `sentMs` is when that reading was sent. */
   keep(route: Route, sentMs: number): void {
     this.#route = route;
     this.#untilMs = sentMs + MAX_PAUSE_MS;

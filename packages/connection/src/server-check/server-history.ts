@@ -63,7 +63,7 @@ export class ServerHistory {
   /** When the server last rejected a reading because it was loading its data. */
   #loadingMs = -Infinity;
   #youngUntilMs = -Infinity;
-  /** When the last call that has met a return notice asks again. */
+  /** When the latest call that met a return notice will ask again. */
   #noticePollMs = -Infinity;
   #refusesNotices = false;
   #isClosed = false;
@@ -108,7 +108,7 @@ export class ServerHistory {
     return this.address === undefined && !this.run?.isInCluster && !this.#refusesNotices;
   }
 
-  /** Until when the known run may have a return notice. Holders that come within their time keep it for up to a pause. */
+  /** Until when the known run may have a return notice. A holder that arrives in time keeps one for up to `MAX_PAUSE_MS`. */
   get noticesUntilMs(): number {
     const startedMs = Math.max(this.#youngUntilMs, this.holdersFirstUntilMs);
     return Math.max(startedMs, this.#replacedMs, this.#noticePollMs) + MAX_PAUSE_MS;

@@ -50,7 +50,10 @@ export interface FailedVote {
    * answer. Absent if the node or its driver has answered with an error.
    */
   readonly reason?: "timeout" | "skipped" | "cancelled";
-  /** If the node may have forgotten locks, as after a restart: what is left of its pause, in milliseconds. */
+  /**
+   * If the node may have forgotten locks, as after a restart: what is left of its pause, in milliseconds. While holders
+   * put their keys back, the end is unknown, so this only says when to ask again.
+   */
   readonly quarantinedMs?: number;
 }
 

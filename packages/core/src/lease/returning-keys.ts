@@ -35,7 +35,7 @@ export class ReturningKeys implements ReturningHolders {
     return this.#holders.count();
   }
 
-  /** Keys that had expired on this node, or whose place another holder has taken, are not worth anybody's wait. */
+  /** Nobody need wait for a held lease's keys that had expired on this node, or for lost keys that another token blocks. */
   areKeysMissing(): boolean {
     const index = this.#index;
     const isLeaseMissing = ({ lock: { claim } }: ExtendedLease): boolean =>
