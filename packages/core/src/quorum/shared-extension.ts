@@ -78,7 +78,7 @@ export function sendSharedExtension(
       };
       ask(node, index, options)
         .catch(askAgainIfCutOff)
-        .then(onVote, (error) => onVote(voteAfterError(node, error, listener)));
+        .then(onVote, (error) => onVote(voteAfterError(node, error, options, listener)));
     },
   });
 }
@@ -91,9 +91,18 @@ const combineSeparations = (claims: readonly Claim[]): Separation => ({
   },
 });
 
-/** A second lost connection is no outage, because a proxy may close it at a command that it does not support. */
-function voteAfterError(node: RedisNode, error: unknown, listener: Listener): Vote {
-  if (isOutage(error)) return failedVote(node.name, error);
+/**
+ * A connection that is lost twice within the timeout is no outage, because a proxy may close it at a command that it
+ * does not support. One that is lost after the timeout is, as when a hung server is killed.
+ */
+function voteAfterError(
+  node: RedisNode,
+  error: unknown,
+  { signal }: CommandOptions,
+  listener: Listener,
+): Vote {
+  const isLostAfterTimeout = isConnectionLost(error) && signal.aborted;
+  if (isOutage(error) || isLostAfterTimeout) return failedVote(node.name, error);
   listener.onUnsuitable(findUnsuitableMs(error));
   // This vote does not count against the node.
   return skippedVote(node);

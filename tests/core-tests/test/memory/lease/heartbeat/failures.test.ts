@@ -95,6 +95,23 @@ it("a beat that loses its connection is sent again immediately", async () => {
   await releaseAll(setup, leases);
 });
 
+it.each([1, 3])(
+  "leases stay in their heartbeat if a server of %i hangs and is then killed",
+  async (nodes) => {
+    const { setup, redlock, leases } = await startBeating(nodes);
+    heard(redlock, "nodeFailed");
+    const hang = late(setup.clock, 800);
+    setup.node(0).fault = (sent, execute) => hang(sent, async () => cutOff(sent, execute));
+    await untilBeat(setup);
+    setup.node(0).fault = undefined;
+    await setup.clock.advance(INTERVAL_MS);
+    expect(setup.sent("extend")).toEqual([]);
+    expect(leases.map((lease) => lease.isHeld())).toEqual([true, true, true]);
+    expectBacked(setup, leases);
+    await releaseAll(setup, leases);
+  },
+);
+
 it("leases outlast a proxy that closes the connection at every beat", async () => {
   const { setup, leases } = await startBeating();
   setup.node(0).fault = only("beat", cutOff);
