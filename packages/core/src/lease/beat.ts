@@ -17,7 +17,7 @@ interface BeatRequest {
   onRenewal(lease: BaseLease): void;
   /** A node has denied the lease, and the other nodes make no majority. */
   onDenial(lease: BaseLease): void;
-  /** A node has failed this beat, but might extend each lease alone. It may fail further beats for this long. */
+  /** A node has failed this beat, but might extend each lease alone. Beats must stop for `forMs`, which may be 0. */
   onUnsuitable(forMs: number): void;
 }
 
@@ -72,7 +72,7 @@ function sendBeat(leases: readonly BaseLease[], request: BeatRequest, denials: D
   return sendSharedExtension(claims, { ttlMs, leftMs }, { onDenial, onUnsuitable });
 }
 
-/** The first majority may not do for a lease that a node has denied, or whose deadline has passed. */
+/** The first majority may not be enough for a lease that a node has denied, or whose deadline has passed. */
 async function renewAfterFurtherVotes(
   lease: BaseLease,
   round: Round,
@@ -98,7 +98,8 @@ async function repairMinority(lease: BaseLease, round: Round, denials: Denials):
 /** Resolves with whether a majority has granted the beat and has not denied this claim. */
 async function hasMajority(claim: Claim, round: Round, denials: Denials): Promise<boolean> {
   const majority = await round.until((tally) => {
-    // The grant of a denier is not in the tally while the servers are compared, or if that comparison has failed.
+    // A node grants the beat even if it denies some keys. That grant is not in the tally while the servers are
+    // compared, or if the comparison has failed, so only the recorded votes are subtracted.
     const denied = round.votesByNode.filter(
       (vote, index) => vote?.outcome === "granted" && denials.get(claim)?.has(index),
     ).length;

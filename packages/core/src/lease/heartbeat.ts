@@ -173,10 +173,10 @@ export class Heartbeat {
     this.#schedule();
   }
 
-  /** Returns undefined if no lease is left for the beat. */
+  /** Sends the next beat early. Returns undefined if no lease is left for it. */
   #beatNow(): Promise<Round> | undefined {
     const now = readClocks(this.#host.nodeGroup.clock);
-    // A beat that is overdue stays so, because that shows a block.
+    // An overdue beat keeps its time, from which `#onDue` sees that the process has blocked.
     if (remainingMs(this.#dueAt, now) > 0) this.#dueAt = now;
     this.#onTimer();
     return this.#undecided;

@@ -140,7 +140,7 @@ async function extendOnNode(
   });
 }
 
-/** For how long an error shows that a node cannot run these commands. 0 if it may be passing. */
+/** For how long an error shows that a node cannot run these commands. 0 if the error may be temporary. */
 function findUnsuitableMs(error: unknown): number {
   if (isCommandForbidden(error) || isUnknownCommand(error) || isCrossSlot(error)) return Infinity;
   return isUnsupported(error) ? PROXY_MS : 0;
