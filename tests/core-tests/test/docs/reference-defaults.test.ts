@@ -128,12 +128,22 @@ it.each(options)("the reference has the default of the option %s", async (name) 
 it("the reference says for how long `close` waits by default", async () => {
   const deployment = new Deployment(1, 0);
   const redlock = deployment.redlock();
-  void redlock.using("a", () => deployment.sleep(3_600_000));
-  await deployment.clock.advance(100);
-  const startedMs = deployment.clock.now;
-  await deployment.run(redlock.close());
-  const graceMs = Math.round(deployment.clock.now - startedMs);
-  expect(readSection("Methods of a Redlock").replace(/\s+/g, " ")).toContain(
-    `\`graceMs\` (${format(graceMs)} by default)`,
+  const { signal } = await deployment.run(
+    new Promise<Lease>((resolve) => {
+      void redlock.using("a", (lease) => {
+        resolve(lease);
+        return deployment.sleep(3_600_000);
+      });
+    }),
   );
+  const startedMs = deployment.clock.now;
+  const elapsedMs = () => Math.round(deployment.clock.now - startedMs);
+  let graceMs = 0;
+  signal.addEventListener("abort", () => {
+    graceMs = elapsedMs();
+  });
+  await deployment.run(redlock.close({ drain: true }));
+  const text = readSection("Methods of a Redlock").replace(/\s+/g, " ");
+  expect(text).toContain(`a grace period of ${graceMs / 1_000} seconds`);
+  expect(text).toContain(`at most ${elapsedMs() / 60_000} minutes in total`);
 });
