@@ -1,4 +1,5 @@
-import { type Command, type RedisNode, Redlock, type RedlockOptions } from "@redlatch/core";
+import { type Command, Redlock, type RedlockOptions } from "@redlatch/core";
+import type { RedisNode } from "@redlatch/core/internal";
 import { type MemoryNode, memoryNode, type VirtualClock } from "@redlatch/testing";
 import { onTestFinished } from "vitest";
 import {
