@@ -105,7 +105,7 @@ it("the notice of a holder that has died lives for a second", async () => {
   expect(await measureMs(server.start().redlock.acquire("b"))).toBeLessThan(1_300);
 });
 
-it("a holder that closes removes its notice before close returns", async () => {
+it("a holder that closes removes its notice", async () => {
   const { redlock } = await hold("a", 400);
   await server.restart();
   expect(server.hasNotice).toBe(true);
